@@ -1,6 +1,6 @@
-# What a linter can hold of docs/api-design.md, for Spectral; `./test spec` runs it over openapi/permanence.json.
-# error: the checks fail; warn: they fail too; info: worth a look.
-# Where a rule comes from stands in its description:
+# The rules of docs/api-design.md that the linter Spectral can check. `./test spec` applies them to openapi/permanence.json.
+# The severities `error` and `warn` fail the checks; `info` does not.
+# The description of a rule names its sources:
 #   GOV GOV.UK API technical and data standards; NHS NHS England API reference guide; MOJ HMPPS and MoJ; ZAL Zalando, with the rule's number;
 #   AIP Google AIP; MS Microsoft REST guidelines; OW OWASP API Top 10 2023; ASVS OWASP ASVS 5; RFC numbers.
 # Only Spectral's own functions are used, so nothing beside this file is needed.
@@ -13,7 +13,7 @@ aliases:
   ErrorResponse: ["$.paths[*][get,put,post,delete,patch].responses[?(@property.match(/^([45]|default)/))]"]
   OkResponse: ["$.paths[*][get,put,post,delete,patch].responses[?(@property.match(/^2/))]"]
 rules:
-  # ---- of spectral:oas, made stricter or left out
+  # ---- rules of spectral:oas that are made stricter or turned off
   operation-operationId: error
   operation-operationId-unique: error
   operation-tags: error
@@ -36,7 +36,7 @@ rules:
   path-not-include-query: error
   no-script-tags-in-markdown: error
   no-eval-in-markdown: error
-  # 3.1 lets a bearer scheme name the roles it needs; this older rule does not know that.
+  # OpenAPI 3.1 lets a bearer scheme name the roles that it needs, which this older rule rejects.
   oas3-operation-security-defined: off
 
   # ---- the document
@@ -140,6 +140,13 @@ rules:
     severity: error
     given: "#Operation"
     then: { field: security, function: defined }
+  operation-names-its-permission:
+    description: An operation that needs a token has the code of its permission in x-permission, for front ends.
+    severity: error
+    given: "$.paths[*][?(@ && @.security && @.security.length > 0)]"
+    then:
+      - { field: x-permission, function: truthy }
+      - { field: x-permission, function: pattern, functionOptions: { match: '^[a-z_]+\.[a-z_]+$' } }
   operation-names-its-scope:
     description: A security requirement names the role or scope it needs (OAS 3.1 allows it for any scheme; ZAL 105; ASVS 8.1.1).
     severity: warn
@@ -161,7 +168,7 @@ rules:
     given: "$.paths[*].patch.requestBody.content"
     then: { field: '@key', function: enumeration, functionOptions: { values: [application/merge-patch+json, application/json-patch+json] } }
 
-  # ---- answers
+  # ---- responses
   secured-operation-answers-401-403:
     description: A secured operation documents 401 and 403 (OW API2, API5; NHS error codes).
     severity: error
@@ -441,7 +448,7 @@ rules:
     then: { function: falsy }
 
 overrides:
-  # The rule takes the schema of a fact in this example for a schema of the description.
+  # This example contains the schema of a fact, which the rule mistakes for a schema of the API description.
   - files: ["permanence.json#/paths/~1v1~1councils~1%7Bcouncil%7D~1facts/get/responses/200/content/application~1json/example"]
     rules:
       array-items: off

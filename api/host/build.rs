@@ -57,7 +57,8 @@ fn build(out: &Path) -> Result<PathBuf, Box<dyn Error>> {
         "release" => ("councils", "councils"),
         _ => ("dev", "debug"),
     };
-    // With `--target`, Cargo shares no library with the build scripts. So it is passed only if the program's build has it.
+    // With `--target`, Cargo cannot reuse the crates that it compiled for build scripts. So the option is passed only if the
+    // program itself is built with it.
     let target = Some(env::var("TARGET")?).filter(|it| out.iter().any(|part| part == it.as_str()));
     // The build of this program holds the lock of its own target folder, so the libraries need another one.
     let built = out.join("councils");

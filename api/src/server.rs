@@ -22,6 +22,6 @@ pub(crate) fn build_with_routes(
     routes: Configure,
 ) -> std::io::Result<Server> {
     background::start(&state.config, &state.services)?;
-    let extras = Extras { metrics: Some(alerts::metrics), ..Extras::default() };
+    let extras = Extras { metrics: Some(alerts::add_metrics), ..Extras::default() };
     build_extended_server(Data::new(LatestState::new(Data::new(state))), listener, routes, extras)
 }

@@ -70,7 +70,8 @@ impl Schema {
         }
     }
 
-    /// The violations of the intended alternative: the only one besides null, or one whose type matches the value.
+    /// For a failed `oneOf` or `anyOf`, the violations of the alternative that the sender probably meant: the only one besides
+    /// null, or one whose type matches the value.
     fn within(&self, kind: &Kind, at: &str) -> Option<Vec<SchemaFault>> {
         let (Kind::AnyOf { context } | Kind::OneOfNotValid { context }) = kind else {
             return None;

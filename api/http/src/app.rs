@@ -1,4 +1,4 @@
-//! The application: everything that it opens at the start.
+//! The state of the application: the configuration, database, councils and keys that the server opens at its start.
 
 use std::sync::{Arc, Mutex, PoisonError};
 
@@ -33,7 +33,7 @@ pub struct AppState {
 
 pub type State = Data<AppState>;
 
-/// The state for requests that begin now.
+/// The current [`AppState`], which each new request takes. It can be replaced while the server runs.
 pub struct LatestState(Mutex<State>);
 
 impl LatestState {

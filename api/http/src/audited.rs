@@ -1,4 +1,4 @@
-//! Records what each request disclosed or was refused. Every operation passes through here.
+//! Wraps every operation, to record in the audit log which cases its response showed, or which cases it was refused.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -24,17 +24,17 @@ use crate::{Disclosure, Matched, RequestId};
 
 const LOG_TARGET: &str = "permanence_api::http::audited";
 
-/// The number of ids of a refused request that are looked up.
+/// For a refused request, the maximum number of its ids that are looked up to find their cases.
 const MAX_IDS: usize = 500;
 
-/// The same for the ids of other systems in its body, each of which needs a query.
+/// The maximum number of other systems' ids that are looked up for a refused request. Each needs a query.
 const MAX_EXTERNAL_IDS: usize = 20;
 
 /// The body of a request, stored with it by the extractor that reads it.
 pub(super) struct SentBody(pub(super) Bytes);
 
 impl SentBody {
-    /// Only the ids in a body that is too large to keep.
+    /// Keeps only the ids of a body that is too large to keep whole.
     pub(super) fn ids_of(body: &[u8]) -> Self {
         let mut ids = ids_in(std::str::from_utf8(body).unwrap_or_default()).take(MAX_IDS);
         Self(Bytes::from(ids.join(" ")))
@@ -64,7 +64,7 @@ pub(super) async fn audited(
     if status == 403 || (may_refuse && !caller.scope.is_whole_council()) {
         match record_refusal(&state.services, &caller, named(request), status == 403).await {
             Ok(refused) => found.cases.retain(|id| !refused.contains(id)),
-            // Another response than the usual one would show that the case exists.
+            // The error is only logged, because a response that differs from the usual refusal would show that the case exists.
             Err(fault) => tracing::error!(target: LOG_TARGET,
                 error = &fault as &dyn std::error::Error,
                 "refused attempt not recorded"
@@ -81,7 +81,7 @@ pub(super) async fn audited(
     answered
 }
 
-/// A caller who works for the council in the path, with nothing in scope.
+/// For the audit log, the caller of a request that lacked the permission. Their scope is empty.
 fn without_permission(request: &HttpRequest, state: &State) -> Option<Caller> {
     let extensions = request.extensions();
     let (principal, route) = (extensions.get::<Arc<Principal>>()?, extensions.get::<Matched>()?);
@@ -120,7 +120,7 @@ fn named(request: &HttpRequest) -> Named {
         _ => None,
     };
     let key = variable(request, "system").zip(variable(request, "externalId"));
-    // Papers and people have references too.
+    // Only these operations take the reference of a case; in others it may be that of a paper or a person.
     let is_of_case = operation.ends_with("Case") || operation == "takeEmergencyAccess";
     let case: Option<Value> = is_of_case.then(|| serde_json::from_str(body).ok()).flatten();
     let in_body = case.iter().flat_map(refs_in).take(MAX_EXTERNAL_IDS);
@@ -133,7 +133,7 @@ fn named(request: &HttpRequest) -> Named {
     }
 }
 
-/// The reference for which a list or a search of cases asks.
+/// The case reference that a list or a search of cases filters by.
 fn sought_reference(request: &HttpRequest, operation: &str) -> Option<String> {
     match operation {
         "listCases" => form_urlencoded::parse(request.query_string().as_bytes())

@@ -1,4 +1,4 @@
-//! JSON bodies.
+//! Reads, parses and validates the JSON body of a request, within limits of size and time.
 
 use std::time::Duration;
 
@@ -6,6 +6,7 @@ use actix_web::dev::Payload;
 use actix_web::http::header::{CONTENT_ENCODING, CONTENT_TYPE};
 use actix_web::web::{Bytes, BytesMut};
 use actix_web::{FromRequest, HttpMessage, HttpRequest};
+use encoding_rs::{Encoding, UTF_8};
 use futures_util::StreamExt;
 use futures_util::future::LocalBoxFuture;
 use serde::de::DeserializeOwned;
@@ -84,8 +85,10 @@ pub(crate) fn bytes<'a>(
         let mut body = body.freeze();
         request.extensions_mut().insert(BodyDigest(Sha256::digest(&body).into()));
         // Windows PowerShell begins a file with a byte order mark.
-        if body.starts_with("\u{feff}".as_bytes()) {
-            body = body.slice(3..);
+        if let Some((encoding, length)) = Encoding::for_bom(&body)
+            && encoding == UTF_8
+        {
+            body = body.slice(length..);
         }
         request.extensions_mut().insert(SentBody(body.clone()));
         Ok(body)

@@ -21,7 +21,7 @@ use crate::problem::FieldError;
 pub(super) const MAX_ERRORS: usize = 1000;
 
 /// The schema of a type and those that it refers to, with their names.
-type Described = Vec<(String, RefOr<openapi::Schema>)>;
+type NamedSchemas = Vec<(String, RefOr<openapi::Schema>)>;
 
 /// The schema of an operation's body. Compiling takes milliseconds, so the router keeps it from the first invalid body on.
 #[derive(Clone, Default)]
@@ -97,7 +97,7 @@ fn schema_faults(schema: &Schema, body: &[u8]) -> Option<Vec<FieldError>> {
     Some(faults.collect())
 }
 
-fn compile(name: &str, schemas: Described) -> Option<Schema> {
+fn compile(name: &str, schemas: NamedSchemas) -> Option<Schema> {
     let schemas: serde_json::Map<String, Value> = schemas
         .into_iter()
         .map(|(name, schema)| Some((name, serde_json::to_value(schema).ok()?)))

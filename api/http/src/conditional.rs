@@ -36,7 +36,8 @@ impl ETag {
         Self(format!("\"v{version}-{hex}\""))
     }
 
-    /// The same with the digest of a text that follows other records, so that a request can show which text the caller has read.
+    /// Adds the digest of a text that is generated from other records, so that a later request can show which text the caller has
+    /// read.
     #[must_use]
     pub fn with_text(self, digest: &str) -> Self {
         let end = self.0.find('-').unwrap_or(self.0.len().saturating_sub(1));
@@ -72,10 +73,10 @@ impl From<ETag> for String {
     }
 }
 
-/// The tag as the service sent it. A proxy that compresses responses marks their tags as weak: nginx turns `"v2"` into `W/"v2"`.
-/// Apache turns it into `"v2-gzip"` or `"v2-br"`.
+/// Restores a tag that a proxy has changed. A proxy that compresses responses marks their tags: nginx turns `"v2"` into `W/"v2"`,
+/// and Apache into `"v2-gzip"` or `"v2-br"`.
 ///
-/// A weak tag of ours therefore names exactly one version, and a change may rely on it. The service sends no weak tags itself.
+/// The server never sends a weak tag itself, so the restored tag still names exactly one version.
 fn as_sent(tag: &str) -> String {
     let tag = tag.trim();
     let tag = tag.strip_prefix("W/").filter(|strong| strong.starts_with('"')).unwrap_or(tag);
@@ -88,7 +89,7 @@ fn as_sent(tag: &str) -> String {
 pub struct IfMatch(Vec<String>);
 
 impl IfMatch {
-    /// The version that a member of the body names, where a request has several entries.
+    /// A version that is given in the body instead of a header, for a request with several entries.
     pub fn of(tag: &str) -> Self {
         Self(vec![as_sent(tag)])
     }
@@ -232,7 +233,7 @@ impl FromRequest for PutCondition {
 
 impl Takes for PutCondition {
     fn describe(sketch: &mut Sketch) {
-        // As a parameter of its own, `If-None-Match` would change the signatures of generated clients.
+        // `If-None-Match` is only mentioned here, because a separate parameter would change the signatures of generated clients.
         let about = "The `ETag` of the version that you have read and want to change. To only create the resource, send `If-None-Match: *` instead.";
         describe_if_match(sketch, about, false);
     }

@@ -13,7 +13,7 @@ use sha2::{Digest, Sha256};
 use crate::problem::{FieldError, Problem, ProblemCode, RequestPart};
 
 #[derive(Serialize, Deserialize)]
-struct Inside<K> {
+struct CursorContent<K> {
     /// Fingerprint of the query.
     q: String,
     /// The last key of the previous page.
@@ -31,7 +31,7 @@ pub(crate) fn encode<K: Serialize>(
             let sealed = secret.seal(fingerprint, position);
             sealed.ok_or_else(|| Problem::internal("a cursor cannot be encrypted"))?
         }
-        None => serde_json::to_vec(&Inside { q: fingerprint.to_owned(), k: key })
+        None => serde_json::to_vec(&CursorContent { q: fingerprint.to_owned(), k: key })
             .map_err(Problem::internal)?,
     };
     Ok(URL_SAFE_NO_PAD.encode(bytes))
@@ -48,8 +48,8 @@ pub(crate) fn decode<K: DeserializeOwned>(
         if let Some(position) = sealed {
             return serde_json::from_slice(&position).ok();
         }
-        // Clients may have kept cursors from before they were encrypted.
-        let inside: Inside<K> = serde_json::from_slice(&bytes).ok()?;
+        // A cursor that is not encrypted is accepted too, because clients may have stored one from an earlier release.
+        let inside: CursorContent<K> = serde_json::from_slice(&bytes).ok()?;
         (inside.q == fingerprint).then_some(inside.k)
     };
     URL_SAFE_NO_PAD.decode(cursor).ok().and_then(position).ok_or_else(|| {

@@ -1,7 +1,6 @@
-//! Dates and timestamps, restricted to the format in the API description.
+//! Parses and writes dates and timestamps, in exactly the format of the API description.
 //!
-//! The library also parses `2026-3-2` as a date, which violates the schema format `date`. Values that other readers of the
-//! description would reject are rejected here too.
+//! chrono would also parse `2026-3-2` as a date, which violates the schema format `date`.
 
 use std::fmt;
 use std::marker::PhantomData;
@@ -13,7 +12,7 @@ use serde::{Deserialize, Deserializer, Serializer};
 use crate::Patch;
 
 /// A type with exactly one text format.
-pub trait Written: Sized {
+pub trait StrictFormat: Sized {
     /// The expected format, for error messages.
     const EXPECTED: &'static str;
 
@@ -21,7 +20,7 @@ pub trait Written: Sized {
     fn read(text: &str) -> Option<Self>;
 }
 
-impl Written for NaiveDate {
+impl StrictFormat for NaiveDate {
     const EXPECTED: &'static str = "a date such as 2026-03-02";
 
     fn read(text: &str) -> Option<Self> {
@@ -30,7 +29,7 @@ impl Written for NaiveDate {
     }
 }
 
-impl Written for DateTime<Utc> {
+impl StrictFormat for DateTime<Utc> {
     const EXPECTED: &'static str = "a timestamp such as 2026-03-02T09:30:00Z";
 
     fn read(text: &str) -> Option<Self> {
@@ -50,11 +49,11 @@ fn has_shape(text: &str, shape: &str) -> bool {
 
 struct Text<T>(T);
 
-impl<'de, T: Written> Deserialize<'de> for Text<T> {
+impl<'de, T: StrictFormat> Deserialize<'de> for Text<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        struct Reader<T>(PhantomData<T>);
+        struct FormatVisitor<T>(PhantomData<T>);
 
-        impl<T: Written> Visitor<'_> for Reader<T> {
+        impl<T: StrictFormat> Visitor<'_> for FormatVisitor<T> {
             type Value = Text<T>;
 
             fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
@@ -68,7 +67,7 @@ impl<'de, T: Written> Deserialize<'de> for Text<T> {
             }
         }
 
-        deserializer.deserialize_str(Reader(PhantomData))
+        deserializer.deserialize_str(FormatVisitor(PhantomData))
     }
 }
 
@@ -76,7 +75,7 @@ impl<'de, T: Written> Deserialize<'de> for Text<T> {
 pub fn value<'de, D, T>(deserializer: D) -> Result<T, D::Error>
 where
     D: Deserializer<'de>,
-    T: Written,
+    T: StrictFormat,
 {
     Text::deserialize(deserializer).map(|text| text.0)
 }
@@ -85,7 +84,7 @@ where
 pub fn option<'de, D, T>(deserializer: D) -> Result<Option<T>, D::Error>
 where
     D: Deserializer<'de>,
-    T: Written,
+    T: StrictFormat,
 {
     let text: Option<Text<T>> = Option::deserialize(deserializer)?;
     Ok(text.map(|text| text.0))
@@ -95,7 +94,7 @@ where
 pub fn patch<'de, D, T>(deserializer: D) -> Result<Patch<T>, D::Error>
 where
     D: Deserializer<'de>,
-    T: Written,
+    T: StrictFormat,
 {
     Ok(option(deserializer)?.map_or(Patch::Null, Patch::Value))
 }
@@ -105,7 +104,7 @@ pub fn timestamp<S: Serializer>(moment: &DateTime<Utc>, serializer: S) -> Result
     serializer.serialize_str(&text_of(moment))
 }
 
-/// Not generic, so that it is compiled here, for speed.
+/// This function is not generic, so that it is compiled with this crate's optimisation.
 fn text_of(moment: &DateTime<Utc>) -> String {
     moment.to_rfc3339_opts(SecondsFormat::AutoSi, true)
 }
@@ -127,7 +126,7 @@ mod tests {
     #[test]
     fn a_date_has_one_format() {
         let day = NaiveDate::from_ymd_opt(2026, 3, 2);
-        assert_eq!(<NaiveDate as Written>::read("2026-03-02"), day);
+        assert_eq!(<NaiveDate as StrictFormat>::read("2026-03-02"), day);
         for text in [
             "2026-3-2",
             "2026-3-02",
@@ -139,21 +138,21 @@ mod tests {
             "2026-03-02T00:00:00Z",
             "",
         ] {
-            assert_eq!(<NaiveDate as Written>::read(text), None, "{text}");
+            assert_eq!(<NaiveDate as StrictFormat>::read(text), None, "{text}");
         }
     }
 
     #[test]
     fn a_timestamp_has_a_time_zone_and_one_format() {
-        let moment = <DateTime<Utc> as Written>::read("2026-03-02T09:30:00Z");
+        let moment = <DateTime<Utc> as StrictFormat>::read("2026-03-02T09:30:00Z");
         assert!(moment.is_some());
         for same in ["2026-03-02T10:30:00+01:00", "2026-03-02t09:30:00.000z"] {
-            assert_eq!(<DateTime<Utc> as Written>::read(same), moment, "{same}");
+            assert_eq!(<DateTime<Utc> as StrictFormat>::read(same), moment, "{same}");
         }
         for text in
             ["2026-03-02T09:30:00", "2026-3-2T9:30:00Z", "2026-03-02 09:30:00Z", "2026-03-02"]
         {
-            assert_eq!(<DateTime<Utc> as Written>::read(text), None, "{text}");
+            assert_eq!(<DateTime<Utc> as StrictFormat>::read(text), None, "{text}");
         }
     }
 }

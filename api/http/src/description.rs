@@ -43,18 +43,18 @@ impl Description {
 
     /// OpenAPI 3.1, with examples that work on this server if it has demonstration data.
     pub(super) async fn current(&self) -> Result<Bytes, Problem> {
-        self.with_examples(self.kept(&self.current, |document| document).await?)
+        self.with_examples(self.cached(&self.current, |document| document).await?)
     }
 
-    /// The same with only the core operations.
+    /// OpenAPI 3.1 with only the core operations.
     pub(super) async fn core(&self) -> Result<Bytes, Problem> {
-        self.with_examples(self.kept(&self.core, subset::core_only).await?)
+        self.with_examples(self.cached(&self.core, subset::core_only).await?)
     }
 
-    /// The same for new clients.
+    /// OpenAPI 3.1 with the groups of `/docs/` as its tags, for generating new clients.
     pub(super) async fn grouped(&self) -> Result<Bytes, Problem> {
         let routes = self.routes;
-        self.with_examples(self.kept(&self.grouped, move |all| grouped(all, routes)).await?)
+        self.with_examples(self.cached(&self.grouped, move |all| grouped(all, routes)).await?)
     }
 
     fn with_examples(&self, text: Bytes) -> Result<Bytes, Problem> {
@@ -67,12 +67,12 @@ impl Description {
     }
 
     pub(super) async fn v3_0(&self) -> Result<Bytes, Problem> {
-        self.kept(&self.v3_0, |document| downgrade::v3_0(&document)).await
+        self.cached(&self.v3_0, |document| downgrade::v3_0(&document)).await
     }
 
     /// Swagger 2.0, with the host at which the caller reached the server, and its identity provider.
     pub(super) async fn v2_0(&self, host: Option<&str>, auth: &Auth) -> Result<Bytes, Problem> {
-        let text = self.kept(&self.v2_0, |document| swagger::v2_0(&document)).await?;
+        let text = self.cached(&self.v2_0, |document| swagger::v2_0(&document)).await?;
         let mut document: Value = serde_json::from_slice(&text).map_err(Problem::internal)?;
         set(&mut document, "securityDefinitions", swagger::security(Some(auth)));
         if let Some(host) = host {
@@ -87,7 +87,7 @@ impl Description {
         routes.reference.json(&routes.endpoints)
     }
 
-    async fn kept(
+    async fn cached(
         &self,
         text: &OnceCell<Bytes>,
         convert: impl FnOnce(Value) -> Value + Send + 'static,

@@ -1,7 +1,7 @@
-//! Whose data a response contains.
+//! Finds the cases whose data a response contains, so that the audit log can record who has read them.
 //!
-//! `#[op]` requires [`Discloses`] of every response, and `#[dto]` derives it. Pages and tables do not have it, so their handlers
-//! compile only if they name the cases with [`About`].
+//! `#[op]` requires [`Discloses`] of every response, and `#[dto]` derives it. HTML, PDF and CSV responses do not implement it, so
+//! their handlers compile only if they name the cases with [`About`].
 
 use std::collections::BTreeSet;
 
@@ -39,7 +39,7 @@ pub trait Discloses: Restrict {
     fn disclose(&self, found: &mut Disclosure);
 }
 
-/// A response with the cases whose data it contains without their ids.
+/// Wraps a response that does not contain case ids, and names the cases whose data it shows.
 #[derive(Debug, Clone)]
 pub struct About<T> {
     cases: Vec<CaseId>,

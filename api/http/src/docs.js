@@ -97,7 +97,7 @@ function anchorOf(heading) {
 function manualSearchOf(guides) {
   const sections = Object.entries(guides).flatMap(([name, page]) => {
     const pageTitle = page.split("\n", 1)[0].slice(2);
-    // A comment in a block of code is no heading.
+    // A comment in a block of code is not a heading.
     const parts = page.replace(/^```[^]*?^```$/gm, (code) => code.replace(/^#/gm, " ")).split(/^#+ /m).slice(1);
     return parts.map((part, at) => {
       const heading = part.split("\n", 1)[0].replaceAll("`", "");

@@ -13,12 +13,12 @@ use crate::description::Description;
 use crate::problem::Problem;
 use crate::router::no_such_path;
 
-/// Starts the page. The server completes the address of the description.
+/// The script of the page `/docs/`. The server fills in the URL of the API description.
 const SCRIPT: &str = include_str!("docs.js");
 
 /// Registers the page. `published_path` is the path under which a reverse proxy publishes the service.
 pub(super) fn configure(config: &mut ServiceConfig, published_path: &str) {
-    // A browser does not know the service's own paths.
+    // The browser needs the path under which a reverse proxy publishes the API.
     let description = format!("{published_path}/openapi.json");
     let script = SCRIPT.replace("{description}", &description);
     let start = move || {
@@ -40,7 +40,8 @@ async fn reference(description: web::Data<Description>) -> HttpResponse {
     HttpResponse::Ok().json(description.reference())
 }
 
-/// A file of the page. The program contains them compressed, and unpacks one only for a client that cannot.
+/// Serves a file of the page. The program contains the files compressed, and decompresses one only for a client that does not
+/// accept gzip.
 async fn file(request: HttpRequest) -> Result<HttpResponse, Problem> {
     let file = serve(request.match_info().query("_"), Arc::new(Config::default()));
     let file = file.map_err(|cause| Problem::internal(cause.to_string()))?;

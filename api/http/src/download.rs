@@ -35,7 +35,7 @@ impl Download {
         Self { name, media_type, length, pieces: pieces.boxed_local() }
     }
 
-    /// The same for all of a file on the disk.
+    /// A download of a whole file on the disk.
     pub fn of_file(name: &str, media_type: &'static str, mut file: File) -> io::Result<Self> {
         file.rewind()?;
         let length = file.metadata()?.len();
@@ -45,7 +45,7 @@ impl Download {
         Ok(Self::new(name, media_type, length, pieces))
     }
 
-    /// Bytes, for the API description.
+    /// The description of binary content in the API description.
     #[must_use]
     pub fn content() -> Content {
         let binary = SchemaFormat::KnownFormat(KnownFormat::Binary);

@@ -1,4 +1,4 @@
-//! The address of a record by its id in another system.
+//! The path parameters of operations that find a record by its id in another system, such as the council's case system.
 
 use permanence_api_macros::dto;
 use permanence_service::external::record::ExternalRef;
@@ -30,7 +30,7 @@ impl ExternalPath {
     }
 }
 
-/// The code of a system in a path.
+/// Validates the code of another system in a path.
 pub fn system_of(code: &str) -> Reply<String> {
     let path = ExternalPath { system: code.to_owned(), external_id: "any".to_owned() };
     Ok(path.key()?.system)

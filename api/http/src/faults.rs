@@ -1,6 +1,6 @@
-//! Converts errors of validator to field errors with pointers.
+//! Converts the errors of the `validator` crate to field errors with JSON pointers.
 //!
-//! Its messages repeat the submitted value, which can be a child's data, so only the expected format is passed on.
+//! That crate's messages repeat the submitted value, which can be a child's data, so only the expected format is passed on.
 
 use validator::{ValidationError, ValidationErrors, ValidationErrorsKind};
 
@@ -34,11 +34,11 @@ fn collect(place: RequestPart, base: &str, errors: &ValidationErrors, found: &mu
 const LONG_ENTRY: &str = "long_entry";
 
 /// The most characters of one text in a list.
-const LONGEST_ENTRY: usize = 20_000;
+const MAX_ENTRY_LENGTH: usize = 20_000;
 
 /// Checks the length of each text in a list. `#[dto]` adds it to each such list of a request.
 pub fn are_short_texts(texts: &[String]) -> Result<(), ValidationError> {
-    let Some(place) = texts.iter().position(|it| it.chars().count() > LONGEST_ENTRY) else {
+    let Some(place) = texts.iter().position(|it| it.chars().count() > MAX_ENTRY_LENGTH) else {
         return Ok(());
     };
     let mut error = ValidationError::new(LONG_ENTRY);
@@ -60,7 +60,7 @@ fn fault(place: RequestPart, pointer: &str, violation: &ValidationError) -> Fiel
         LONG_ENTRY => (
             "length",
             format!(
-                "Entry {} has more than {LONGEST_ENTRY} characters. Shorten it.",
+                "Entry {} has more than {MAX_ENTRY_LENGTH} characters. Shorten it.",
                 limit("entry")
             ),
         ),
@@ -104,19 +104,21 @@ mod tests {
         #[validate(length(min = 1, max = 3))]
         short_text: String,
         #[validate(nested)]
-        more_parts: Vec<Part>,
+        more_parts: Vec<ExamplePart>,
     }
 
     #[derive(Validate)]
-    struct Part {
+    struct ExamplePart {
         #[validate(range(min = 1, max = 5))]
         how_many: i32,
     }
 
     #[test]
     fn all_violations_are_reported_with_their_json_names() {
-        let checked =
-            Checked { short_text: "Zaphod".to_owned(), more_parts: vec![Part { how_many: 9 }] };
+        let checked = Checked {
+            short_text: "Zaphod".to_owned(),
+            more_parts: vec![ExamplePart { how_many: 9 }],
+        };
         let faults = field_errors(RequestPart::Body, &checked.validate().unwrap_err());
         let pointers: Vec<_> = faults.iter().map(|fault| fault.pointer.as_str()).collect();
         assert_eq!(pointers, ["/moreParts/0/howMany", "/shortText"]);

@@ -164,7 +164,7 @@ impl<'a> Filters<'a> {
         known: impl Fn(&Policy, &T) -> bool,
     ) -> Vec<T> {
         let mut read = Vec::with_capacity(texts.len());
-        // A form that was left empty sends an empty value.
+        // An HTML form sends an empty value for a field that was left blank.
         for text in texts.iter().filter(|text| !text.is_empty()) {
             let fault = match text.parse::<T>() {
                 Ok(value) if self.editions.iter().any(|policy| known(policy, &value)) => {

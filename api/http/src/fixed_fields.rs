@@ -1,10 +1,12 @@
-//! Fills in the fields of a form that leave the user no choice.
+//! Prepares the JSON Schema of a form for front ends: a required field with only one possible value is filled in and made
+//! read-only.
 
 use serde_json::Value;
 
 use crate::openapi::{list, set};
 
-/// What a user states about a child. A rule may accept only one value there, but the user has to say that it is true.
+/// The member with the facts that a user states about a child. These are never filled in, even if only one value is allowed,
+/// because the user has to confirm them.
 const STATEMENTS: &str = "facts";
 
 /// Gives each required field with one possible value that value as its `default`, and marks it `readOnly`.
@@ -27,7 +29,7 @@ pub fn mark(schema: &mut Value) {
     }
 }
 
-/// A tick box has no such value, because the user has to tick it.
+/// The only value that a field allows. A tick box is left out, because the user has to tick it.
 fn only_value(field: &Value) -> Option<&Value> {
     let only = |keyword: &str| match field.get(keyword)?.as_array()?.as_slice() {
         [one] => Some(one),

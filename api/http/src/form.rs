@@ -97,7 +97,8 @@ impl Form {
         Ok(String::from_utf8(text).ok().filter(|_| is_short))
     }
 
-    /// Sets the content that identifies the form for the idempotency key, because the boundaries differ each time it is sent.
+    /// Sets the content by which a repeated request with the same idempotency key is recognised. The raw body cannot be used,
+    /// because its multipart boundaries differ each time.
     pub fn is_equal_to(&self, content: &str) {
         let digest = Sha256::digest(content.as_bytes()).into();
         self.request.extensions_mut().insert(BodyDigest(digest));

@@ -105,7 +105,7 @@ async fn get_readiness(state: State) -> Reply<Json<Health>> {
     let services = state.services.clone();
     let checks = async {
         services.store.check().await?;
-        // A read that cannot be recorded is not answered.
+        // The server is not ready unless it can record reads, because it would have to refuse them.
         let reads = services.reads.clone();
         web::block(move || reads.check()).await.map_err(|_| StoreError::Abandoned)?
     };

@@ -16,7 +16,7 @@ use crate::faults::invalid_header;
 use crate::openapi::{Sketch, Takes};
 use crate::problem::Problem;
 
-/// The size in bytes up to which the content of a body is compared.
+/// Up to this size in bytes, a repeated request is recognised even if its JSON is formatted differently.
 const MAX_COMPARED: usize = 100_000;
 
 /// SHA-256 of the request body, stored by the extractor that reads it.
@@ -31,13 +31,13 @@ pub struct Idempotency {
 }
 
 impl Idempotency {
-    /// The same key for one entry of a request that has several.
+    /// Derives the key for one entry of a request that has several.
     pub fn entry(&self, index: usize) -> Self {
         let key = self.key.as_ref().map(|key| format!("{key} {index}"));
         Self { key, request: self.request.clone() }
     }
 
-    /// The caller's permissions, so that a stored response offers what the first one did.
+    /// The caller's permissions, so that the stored response lists the same `operations` as the first response.
     pub(crate) fn permissions(&self) -> Permissions {
         self.request.extensions().get::<Permissions>().cloned().unwrap_or_default()
     }
@@ -81,7 +81,7 @@ impl FromRequest for Idempotency {
             let advice = "The key must have 1 to 255 characters, such as a UUID.";
             return ready(Err(invalid_header("Idempotency-Key", advice)));
         }
-        // Every character that a header can contain counts, and each byte is one.
+        // Each byte becomes one character, so that any header value can be a key.
         let key = given.map(|value| value.as_bytes().iter().copied().map(char::from).collect());
         ready(Ok(Self { key, request: request.clone() }))
     }

@@ -1,6 +1,6 @@
 //! HTTP building blocks shared by all operations: bodies, parameters, versions, pages, retries and middleware.
 
-// `#[op]` and `#[dto]` name this crate.
+// Lets the code that `#[op]` and `#[dto]` generate refer to this crate by name, also inside it.
 extern crate self as permanence_http;
 
 pub mod app;
@@ -25,7 +25,6 @@ pub mod fixed_fields;
 mod form;
 pub mod health;
 mod idempotency;
-mod installation_metrics;
 mod merge_patch;
 pub mod metrics;
 pub mod middleware;
@@ -47,7 +46,7 @@ mod request_id;
 mod responses;
 mod router;
 pub mod server;
-mod source_metrics;
+pub mod server_metrics;
 mod table;
 mod upload;
 pub mod values;

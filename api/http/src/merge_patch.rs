@@ -12,7 +12,7 @@ use validator::Validate;
 use crate::Reply;
 use crate::body::{JSON, bytes, parse};
 use crate::body_errors::BodySchema;
-use crate::clearing::{Members, Sent};
+use crate::clearing::{Members, PatchBody};
 use crate::duplicates::duplicate_members;
 use crate::openapi::{Sketch, Takes};
 use crate::problem::Problem;
@@ -24,7 +24,8 @@ pub trait Clearable: DeserializeOwned + Validate + ToSchema {
     const MEMBERS: Members;
 }
 
-/// A merge patch that is understood from every client.
+/// Extracts a merge patch from the body. It allows for generated clients that send null for unset fields: see
+/// [`crate::clearing`].
 pub struct Changes<T>(pub T);
 
 impl<T: Clearable> Changes<T> {
@@ -34,7 +35,7 @@ impl<T: Clearable> Changes<T> {
         let Some(value) = value.filter(|_| duplicate_members(body).is_empty()) else {
             return parse(&schema, body).map(Self);
         };
-        let patch = Sent::new(value, T::MEMBERS, is_generated_csharp(request)).patch()?;
+        let patch = PatchBody::new(value, T::MEMBERS, is_generated_csharp(request)).patch()?;
         parse(&schema, patch.to_string().as_bytes()).map(Self)
     }
 }

@@ -1,63 +1,92 @@
-//! Request metrics in the Prometheus text format, served on a separate port.
+//! The response of `/metrics`, which Prometheus reads from a separate port.
 //!
-//! The labels are the method, the path pattern and the status, and never the path, because it can identify a case.
+//! The durations of requests are collected as they happen. All other metrics are gauges, which are read for each response.
 
-use std::collections::BTreeMap;
-use std::sync::{Mutex, PoisonError};
+use std::time::Duration;
 
-/// Upper bounds of the duration buckets, in microseconds.
-const BUCKETS: [u64; 9] = [500, 1_000, 2_500, 5_000, 10_000, 50_000, 250_000, 1_000_000, 5_000_000];
+use actix_web::HttpResponse;
+use prometheus_client::encoding::{EncodeLabelSet, prometheus_text};
+use prometheus_client::metrics::family::Family;
+use prometheus_client::metrics::gauge::{ConstGauge, Gauge};
+use prometheus_client::metrics::histogram::Histogram;
+use prometheus_client::registry::Registry;
 
-#[derive(Debug, Default, Clone)]
-struct Series {
-    count: u64,
-    micros: u64,
-    buckets: [u64; BUCKETS.len()],
+use crate::problem::Problem;
+
+/// Upper bounds of the duration buckets, in seconds.
+const BUCKETS: [f64; 9] = [0.0005, 0.001, 0.0025, 0.005, 0.01, 0.05, 0.25, 1.0, 5.0];
+
+/// The histogram of the durations of all requests since the server started.
+#[derive(Debug)]
+pub struct RequestDurations(Family<RequestLabels, Histogram>);
+
+/// The path itself is not a label, because it can identify a case.
+#[derive(Debug, Clone, PartialEq, Eq, Hash, EncodeLabelSet)]
+struct RequestLabels {
+    method: String,
+    pattern: String,
+    status: u16,
 }
 
+/// The metrics of one response, with their current values.
+///
+/// The library adds a full stop to each help text.
 #[derive(Debug, Default)]
-pub struct Metrics {
-    requests: Mutex<BTreeMap<(String, String, u16), Series>>,
+pub struct Metrics(Registry);
+
+impl Default for RequestDurations {
+    fn default() -> Self {
+        Self(Family::new_with_constructor(|| Histogram::new(BUCKETS)))
+    }
 }
 
-impl Metrics {
-    pub fn record(&self, method: &str, pattern: &str, status: u16, micros: u64) {
+impl RequestDurations {
+    pub fn record(&self, method: &str, pattern: &str, status: u16, duration: Duration) {
         // Unknown methods share a label, because otherwise clients could add any number of entries.
         let method = match method {
             "GET" | "HEAD" | "POST" | "PUT" | "PATCH" | "DELETE" | "OPTIONS" => method,
             _ => "OTHER",
         };
-        let mut requests = self.requests.lock().unwrap_or_else(PoisonError::into_inner);
-        let series = requests.entry((method.to_owned(), pattern.to_owned(), status)).or_default();
-        series.count = series.count.saturating_add(1);
-        series.micros = series.micros.saturating_add(micros);
-        for (bucket, bound) in series.buckets.iter_mut().zip(BUCKETS) {
-            if micros <= bound {
-                *bucket = bucket.saturating_add(1);
-            }
-        }
-    }
-
-    /// All metrics in the Prometheus text format.
-    pub fn render(&self) -> String {
-        let requests = self.requests.lock().unwrap_or_else(PoisonError::into_inner).clone();
-        let name = "permanence_requests_seconds";
-        let mut text = format!("# HELP {name} Duration of requests.\n# TYPE {name} histogram\n");
-        for ((method, pattern, status), Series { count, micros, buckets }) in requests {
-            let labels = format!("method=\"{method}\",pattern=\"{pattern}\",status=\"{status}\"");
-            for (count, bound) in buckets.iter().zip(BUCKETS.map(seconds)) {
-                text += &format!("{name}_bucket{{{labels},le=\"{bound}\"}} {count}\n");
-            }
-            text += &format!("{name}_bucket{{{labels},le=\"+Inf\"}} {count}\n");
-            text += &format!("{name}_sum{{{labels}}} {}\n", seconds(micros));
-            text += &format!("{name}_count{{{labels}}} {count}\n");
-        }
-        text
+        let labels =
+            RequestLabels { method: method.to_owned(), pattern: pattern.to_owned(), status };
+        self.0.get_or_create(&labels).observe(duration.as_secs_f64());
     }
 }
 
-fn seconds(micros: u64) -> String {
-    format!("{}.{:06}", micros / 1_000_000, micros % 1_000_000)
+impl Metrics {
+    pub fn add_request_durations(&mut self, durations: &RequestDurations) {
+        self.0.register("permanence_requests_seconds", "Duration of requests", durations.0.clone());
+    }
+
+    pub fn add_gauge(&mut self, name: &str, help: &str, value: impl TryInto<i64>) {
+        self.0.register(name, help, ConstGauge::new(value.try_into().unwrap_or(i64::MAX)));
+    }
+
+    /// Adds a gauge with several series. Each has its labels, as pairs of name and value, and its number.
+    pub fn add_labelled_gauge<const N: usize>(
+        &mut self,
+        name: &str,
+        help: &str,
+        series: impl IntoIterator<Item = ([(&'static str, String); N], impl TryInto<i64>)>,
+    ) {
+        let family = Family::<_, Gauge>::default();
+        for (labels, value) in series {
+            family.get_or_create(&labels).set(value.try_into().unwrap_or(i64::MAX));
+        }
+        self.0.register(name, help, family);
+    }
+
+    /// The metrics in the Prometheus text format.
+    pub fn encode(&self) -> Result<String, std::fmt::Error> {
+        let mut text = String::new();
+        prometheus_text::encode(&mut text, &self.0)?;
+        Ok(text)
+    }
+
+    pub(crate) fn response(&self) -> Result<HttpResponse, Problem> {
+        let text = self.encode().map_err(Problem::internal)?;
+        Ok(HttpResponse::Ok().content_type("text/plain; version=0.0.4").body(text))
+    }
 }
 
 #[cfg(test)]
@@ -66,12 +95,35 @@ mod tests {
 
     #[test]
     fn requests_are_counted_by_path_pattern() {
-        let metrics = Metrics::default();
-        metrics.record("GET", "/v1/councils/{council}", 200, 700);
-        metrics.record("BREW", "/v1/councils/{council}", 405, 1);
-        let text = metrics.render();
-        assert!(text.contains("le=\"0.000500\"} 0"));
-        assert!(text.contains("le=\"0.001000\"} 1"));
+        let durations = RequestDurations::default();
+        durations.record("GET", "/v1/councils/{council}", 200, Duration::from_micros(700));
+        durations.record("BREW", "/v1/councils/{council}", 405, Duration::from_micros(1));
+        let mut metrics = Metrics::default();
+        metrics.add_request_durations(&durations);
+        let text = metrics.encode().unwrap();
+        let labels = r#"method="GET",pattern="/v1/councils/{council}",status="200""#;
+        for (bound, count) in [("0.0005", 0), ("0.001", 1), ("+Inf", 1)] {
+            let bound = format!("le=\"{bound}\"");
+            let line = text.lines().find(|line| line.contains(labels) && line.contains(&bound));
+            let line = line.unwrap();
+            assert!(line.starts_with("permanence_requests_seconds_bucket{"), "{text}");
+            assert!(line.ends_with(&format!("}} {count}")), "{text}");
+        }
+        assert!(text.contains(&format!("permanence_requests_seconds_count{{{labels}}} 1\n")));
         assert!(text.contains("method=\"OTHER\""));
+    }
+
+    #[test]
+    fn a_gauge_keeps_its_name_and_escapes_its_labels() {
+        let mut metrics = Metrics::default();
+        metrics.add_gauge("plain", "Help", true);
+        metrics.add_labelled_gauge(
+            "free_bytes",
+            "Help",
+            [([("folder", r#"C:\"a""#.into())], 7_u64)],
+        );
+        let text = metrics.encode().unwrap();
+        assert!(text.contains("# HELP plain Help.\n# TYPE plain gauge\nplain 1\n"), "{text}");
+        assert!(text.contains(r#"free_bytes{folder="C:\\\"a\""} 7"#), "{text}");
     }
 }

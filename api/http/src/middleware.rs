@@ -19,7 +19,7 @@ use tracing::Instrument;
 
 use crate::app::LatestState;
 use crate::auth::Allowance;
-use crate::metrics::Metrics;
+use crate::metrics::RequestDurations;
 use crate::problem::{FieldError, PROBLEM_JSON, Problem, ProblemCode, RequestPart};
 use crate::{Matched, RequestId, published};
 
@@ -40,9 +40,10 @@ pub async fn edge(
         // HEAD is handled like GET; the connection omits the body.
         request.head_mut().method = Method::GET;
     }
-    // Java's client offers HTTP/2 in every request. The framework then closes the connection without saying so, and the client reuses it.
+    // Java's client offers an upgrade to HTTP/2 in every request. Actix then closes the connection without announcing it, and
+    // the client would reuse the connection.
     let closes = request.head().connection_type() == ConnectionType::Upgrade;
-    let metrics = request.app_data::<web::Data<Metrics>>().cloned();
+    let durations = request.app_data::<web::Data<RequestDurations>>().cloned();
     let state = request.app_data::<web::Data<LatestState>>().map(|latest| latest.get());
     if let Some(state) = &state {
         let mut data = Extensions::new();
@@ -69,9 +70,10 @@ pub async fn edge(
             Err(problem) => (None, problem.code.status()),
         };
         let pattern = pattern.unwrap_or_else(|| "unmatched".to_owned());
-        let micros = u64::try_from(begun.elapsed().as_micros()).unwrap_or(u64::MAX);
-        if let Some(metrics) = metrics {
-            metrics.record(method.as_str(), &pattern, status, micros);
+        let duration = begun.elapsed();
+        let micros = u64::try_from(duration.as_micros()).unwrap_or(u64::MAX);
+        if let Some(durations) = durations {
+            durations.record(method.as_str(), &pattern, status, duration);
         }
         if let Some(state) = &state {
             state.services.failures.note_response(status);
@@ -126,7 +128,7 @@ fn oversized(headers: &HeaderMap) -> Option<Problem> {
     })
 }
 
-/// Sets the headers that every response has, and completes the addresses in the others.
+/// Sets the headers that every response has, and adds the reverse proxy's path to `Location` and `Link`.
 fn stamp(headers: &mut HeaderMap, id: &RequestId, published_path: &str) {
     published::complete_headers(headers, published_path);
     if let Ok(value) = HeaderValue::from_str(id.as_str()) {

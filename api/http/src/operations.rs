@@ -1,7 +1,7 @@
-//! The operations that a caller may call next on a record.
+//! The fields `operations` and `notOffered` of a response, which tell a front end what the caller can do next with a record.
 //!
-//! A record lists the operations that its state allows. Those that the caller has no permission for are removed before the
-//! response is written, so no service has to know the permissions.
+//! A record lists the operations that its state allows. Those for which the caller has no permission are removed before the
+//! response is written, so no use case has to know the permissions.
 
 use std::borrow::Cow;
 use std::sync::Arc;
@@ -26,11 +26,11 @@ pub struct Operations {
     all: Vec<(&'static str, Right, Option<Cow<'static, str>>)>,
     case: Option<Allocation>,
     sitting: Option<SittingId>,
-    /// An operation that being named on the case does not allow, with the managers whom the case names.
+    /// An operation that is reserved by [`Self::for_staff`], with the managers whom the case names.
     for_staff: Option<(&'static str, Vec<String>)>,
 }
 
-/// What decides whether a permission covers a case.
+/// The fields of a case that decide whether a caller's permission covers it.
 #[derive(Debug, Clone, PartialEq, Eq)]
 struct Allocation {
     id: CaseId,
@@ -58,8 +58,8 @@ impl Operations {
         }
     }
 
-    /// Names the case of the record, which a permission must cover. Until [`on`](Self::on) adds its worker and team, a
-    /// permission that depends on them does not.
+    /// Sets the record's case, which the caller's permission must cover. A permission for the caller's own or their team's cases
+    /// only counts once [`on`](Self::on) has added the case's worker and team.
     #[must_use]
     pub fn of_case(self, id: impl Into<Option<CaseId>>) -> Self {
         Self { case: id.into().map(|id| Allocation { id, worker: None, team: None }), ..self }
@@ -76,19 +76,19 @@ impl Operations {
         Self { case: case.map(of).or(self.case), ..self }
     }
 
-    /// Names the sitting of the record, which a chair must have among their business.
+    /// Sets the record's sitting. A chair is offered the operations only if they chair that sitting.
     #[must_use]
     pub fn at(self, sitting: SittingId) -> Self {
         Self { sitting: Some(sitting), ..self }
     }
 
-    /// Keeps an operation for the child's worker, for these or the team's managers, and for a role that covers every case.
+    /// Reserves an operation for the child's social worker, these managers, the team's managers, and roles that cover every case.
     #[must_use]
     pub fn for_staff(self, name: &'static str, managers: Vec<String>) -> Self {
         Self { for_staff: Some((name, managers)), ..self }
     }
 
-    /// Leaves an operation out of both lists, if it has no use for this record.
+    /// Leaves an operation out of both `operations` and `notOffered`, if it is of no use for this record.
     #[must_use]
     pub fn without_if(mut self, has_no_use: bool, name: &str) -> Self {
         self.all.retain(|it| !has_no_use || it.0 != name);
@@ -103,14 +103,14 @@ impl Operations {
         }
     }
 
-    /// Takes back the offer of an operation. An earlier reason stays.
+    /// Moves an operation to `notOffered`. If it is already there, it keeps its first reason.
     pub fn refuse(&mut self, name: &str, why: &'static str) {
         if let Some(offer) = self.all.iter_mut().find(|it| it.0 == name) {
             offer.2.get_or_insert(Cow::Borrowed(why));
         }
     }
 
-    /// Takes back each offer whose further check has failed. An earlier reason stays.
+    /// Moves each operation whose check has failed to `notOffered`. If it is already there, it keeps its first reason.
     pub fn require<'a>(
         &mut self,
         checks: impl IntoIterator<Item = (&'a str, Result<(), ServiceError>)>,
@@ -122,13 +122,13 @@ impl Operations {
         }
     }
 
-    /// Whether a caller with these permissions gets the offer, at least for some case.
+    /// Whether the operation is offered to a caller with these permissions, whichever cases they cover.
     #[must_use]
     pub fn offers(&self, name: &str, rights: Rights) -> bool {
         self.all.iter().any(|it| it.0 == name && rights.has(it.1) && it.2.is_none())
     }
 
-    /// The other operations, with their reasons.
+    /// The operations that are not offered, with their reasons.
     #[must_use]
     pub fn not_offered(&self) -> NotOffered {
         NotOffered(self.clone())
@@ -139,7 +139,7 @@ const LOG_TARGET: &str = "permanence_api::http::operations";
 
 const NOT_NOW: &str = "The status of the record does not allow it.";
 
-/// In characters, as the API description has it.
+/// Maximum length of a reason in characters, as documented in the API description.
 const MAX_REASON: usize = 500;
 
 fn reason(error: ServiceError) -> Cow<'static, str> {
@@ -196,7 +196,8 @@ impl Restrict for NotOffered {
 #[derive(Debug, Clone, Default)]
 pub struct Permissions {
     pub(crate) held: Rights,
-    /// Those that may cover fewer cases than the response has: they come from another role, or access is for an emergency.
+    /// The permissions that may cover fewer cases than the response contains, because they come from another role or the caller
+    /// has only emergency access.
     pub(crate) narrower: Vec<(Right, CaseScope)>,
     /// The case in the path of the request, for records that do not name theirs.
     pub(crate) case_id: Option<CaseId>,
@@ -207,7 +208,8 @@ pub struct Permissions {
 }
 
 impl Permissions {
-    /// Finds out which permissions cover the case in the path. It reads only for a caller whose roles differ in scope.
+    /// Finds out which permissions cover the case in the path. It queries the database only if the caller's roles differ in
+    /// scope.
     pub(crate) async fn look_up_case(
         &mut self,
         services: &Services,

@@ -70,7 +70,7 @@ impl From<ServiceError> for Problem {
     }
 }
 
-/// Converts an error. That for a duplicate names the field that must be unique.
+/// Converts a service error. If the record already exists, the problem names the field that must be unique.
 #[must_use]
 pub fn naming_duplicate(error: ServiceError, pointer: &str, message: &str) -> Problem {
     match error {

@@ -1,18 +1,20 @@
-//! The size of a JSON text, measured without parsing it. As a tree of values a text can need a hundred times its length.
+//! Measures a JSON text without parsing it, to decide whether it is safe to parse. A parsed text can need a hundred times its
+//! length in memory.
 
 /// Maximum number of values in an upload, and in a body whose errors are all reported.
 pub(super) const MAX_VALUES: usize = 50_000;
-/// Maximum length of the names on the way to a value, in the same bodies. Each error has a copy of them.
+/// Maximum total length of the member names that lead to a value, with the same use as [`MAX_VALUES`]. Each error contains a copy
+/// of these names.
 pub(super) const MAX_PATH_BYTES: usize = 1_000;
 /// The parser refuses deeper texts.
 const MAX_DEPTH: usize = 128;
 
-/// What decides the memory for a JSON text.
+/// The measures that decide how much memory a JSON text needs when it is parsed.
 #[derive(Debug, Default, PartialEq, Eq)]
 pub(super) struct Outline {
-    /// The number of values inside objects and arrays, at most.
+    /// An upper bound on the number of values inside objects and arrays.
     values: usize,
-    /// The greatest length of the names on the way to a value.
+    /// The greatest total length of the member names that lead to a value.
     path_bytes: usize,
 }
 
@@ -59,7 +61,7 @@ impl Outline {
     }
 }
 
-/// The pointer, or that of the nearest value around it if it is too long for a response.
+/// Shortens a JSON pointer that is too long for a response to that of an enclosing value.
 pub(super) fn shortened(mut pointer: String) -> String {
     while pointer.len() > MAX_PATH_BYTES {
         pointer.truncate(pointer.rfind('/').unwrap_or(0));

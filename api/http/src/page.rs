@@ -28,7 +28,7 @@ pub(crate) const COMPLETE: &str = "complete";
 
 const MAX_PAGE_SIZE: u16 = 200;
 
-/// Number of rows of a table, which people open in a spreadsheet and do not want in pages.
+/// Maximum number of rows in a CSV response. It is high, because people open the file in a spreadsheet and do not want pages.
 pub(super) const ROWS: u16 = 10_000;
 
 pub(super) fn wants_table(request: &HttpRequest) -> bool {
@@ -74,7 +74,8 @@ pub struct Listing {
 }
 
 impl Listing {
-    /// For a list about several children: says whether none of them is hidden from the caller.
+    /// For a list about several children: sets whether the list is complete, which it is not if a child is hidden from the
+    /// caller.
     #[must_use]
     pub fn complete(&self, is_complete: bool) -> Self {
         Self { is_complete, ..self.clone() }
@@ -166,7 +167,7 @@ pub struct Page<T> {
     pub items: Vec<T>,
     /// Cursor of the next page; null on the last page.
     pub next_cursor: Option<String>,
-    /// Members about the whole list, where it has any.
+    /// Further top-level members of the response, which describe the whole list.
     #[serde(flatten)]
     pub more: Map<String, Value>,
 }

@@ -1,6 +1,7 @@
-//! Query and path parameters.
+//! Extractors for query and path parameters.
 //!
-//! The extractors of the framework return errors as plain text, use the last value of a repeated parameter and cannot read lists.
+//! Those of actix are not used, because they return errors as plain text, use the last value of a repeated parameter and cannot
+//! read lists.
 
 use std::collections::VecDeque;
 use std::fmt;
@@ -81,7 +82,7 @@ impl<T: IntoParams + ToSchema, F: IntoParams + ToSchema> Takes for Query<Filtere
     fn describe(sketch: &mut Sketch) {
         Query::<T>::describe(sketch);
         Query::<F>::describe(sketch);
-        // As in every other list, those of paging come last.
+        // The paging parameters come last, as in every other list.
         sketch.parameters.sort_by_key(|it| matches!(it.name.as_str(), "cursor" | "limit"));
     }
 }
@@ -102,7 +103,7 @@ fn read_query<T: DeserializeOwned + Validate>(
     let query: T = parameters.read(RequestPart::Query)?;
     let Err(errors) = query.validate() else { return Ok(query) };
     let mut errors = field_errors(RequestPart::Query, &errors);
-    // A table may have more rows than a page.
+    // A CSV response allows a higher `limit` than a page of JSON.
     errors.retain_mut(|error| {
         if !is_table || error.pointer != "/limit" {
             return true;
@@ -207,7 +208,7 @@ impl de::Error for Fault {
 struct Parameters {
     rest: VecDeque<(String, Vec<String>)>,
     current: Option<(String, Vec<String>)>,
-    /// Whether an absent `limit` means [`ROWS`].
+    /// Whether the client asks for CSV, in which case an absent `limit` means [`ROWS`].
     is_table: bool,
 }
 
@@ -287,7 +288,8 @@ impl Values {
     fn one(self) -> Result<String, Fault> {
         let mut values = self.0.into_iter();
         match (values.next(), values.next()) {
-            // No record contains U+0000, and PostgreSQL refuses it. So nothing matches, as with any other unknown value.
+            // PostgreSQL refuses U+0000, and no record contains it. With the replacement, nothing matches, as with any other
+            // unknown value.
             (Some(value), None) => Ok(value.replace('\0', "\u{fffd}")),
             _ => Err(Fault::new("given_twice", "This parameter must not be repeated.")),
         }

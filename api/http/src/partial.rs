@@ -1,4 +1,4 @@
-//! A JSON body whose parts are read one by one, so that an invalid value loses only itself.
+//! Reads the entries of a JSON body one by one, so that one invalid entry does not reject the whole request.
 
 use actix_web::dev::Payload;
 use actix_web::{FromRequest, HttpRequest};

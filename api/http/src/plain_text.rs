@@ -1,4 +1,5 @@
-//! Files of text under the media type `text/plain`. The generated client for Java reads a response of any other type as JSON.
+//! Lets a client ask for a text file, such as CSV, as `text/plain`. The generated Java client would parse a response of any other
+//! media type as JSON.
 
 use actix_web::http::header::{ACCEPT, CONTENT_TYPE, HeaderValue};
 use actix_web::{HttpRequest, HttpResponse};
@@ -13,7 +14,7 @@ pub(super) fn is_text(media_type: &str) -> bool {
     media_type.starts_with("text/")
 }
 
-/// Adds the type to a response whose usual form is a file of text.
+/// Adds `text/plain` to the description of a response that is a text file.
 pub(super) fn describe(response: &mut Response) {
     if let Some((media_type, RefOr::T(content))) = response.content.first()
         && is_text(media_type)
@@ -24,7 +25,8 @@ pub(super) fn describe(response: &mut Response) {
     }
 }
 
-/// Changes the type of a file of text if the client accepts no other, or lists the types of the description as generated clients do.
+/// Changes the media type of a text file to `text/plain` if the client accepts no other, or if its `Accept` header lists all
+/// described types, as generated clients do.
 pub(super) fn relabel(response: &mut HttpResponse, request: &HttpRequest) {
     let own = response.headers().get(CONTENT_TYPE).and_then(|value| value.to_str().ok());
     let own = own.and_then(|own| own.split(';').next());

@@ -20,7 +20,7 @@ const HTML: &str = "text/html";
 const PDF: &str = "application/pdf";
 pub(super) const CSV: &str = "text/csv";
 
-/// A page needs no scripts, no pictures and no other files, so none are allowed.
+/// The `Content-Security-Policy` of a document, which needs no scripts, pictures or other files.
 const ALLOWED: &str = "default-src 'none'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; frame-ancestors 'self'";
 
 /// 200 with a document as HTML, or as PDF if the client prefers it.
@@ -42,14 +42,14 @@ pub struct Spreadsheet<H = ()> {
     heading: PhantomData<H>,
 }
 
-/// The columns of a table that is no list.
+/// Declares the columns of a CSV response that is not a paged list.
 pub trait Heading {
     const COLUMNS: &'static [&'static str];
 }
 
 impl Printed {
-    /// A document. The name of the file is without its ending, and names no person. A reference in it can have any character, so
-    /// only letters, digits and hyphens stay.
+    /// `name` is the file name without its extension, and must not name a person. It can contain a case reference with any
+    /// characters, so only letters, digits and hyphens are kept.
     pub fn new(name: impl Into<String>, document: Document) -> Self {
         let name = name.into().replace(|it: char| !it.is_ascii_alphanumeric() && it != '-', "_");
         Self { name, document }
@@ -64,7 +64,7 @@ impl Spreadsheet {
 }
 
 impl<H: Heading> Spreadsheet<H> {
-    /// The same, from rows that have a cell for each column.
+    /// A table from rows that have a cell for each column of `H`.
     pub fn of(name: impl Into<String>, rows: impl IntoIterator<Item = Vec<Cell>>) -> Self {
         Self { name: name.into(), bytes: csv(H::COLUMNS, rows), heading: PhantomData }
     }
@@ -118,7 +118,7 @@ impl<H> Responder for Spreadsheet<H> {
     }
 }
 
-/// Text or bytes, with the beginning of such a file as the example.
+/// Describes a file in the API description; `example` is the beginning of such a file.
 fn body(example: &str) -> Content {
     let schema = ObjectBuilder::new().schema_type(SchemaType::Type(Type::String)).build();
     content(RefOr::T(Schema::Object(schema)), Value::from(example))

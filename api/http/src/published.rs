@@ -14,7 +14,8 @@ use crate::app::State;
 use crate::openapi::{Sketch, Takes};
 use crate::problem::Problem;
 
-/// Where the caller reached the service. The caller chooses it, so it is only for their own response.
+/// The host and path at which the caller reached the server. The caller controls the host, so use it only in the response to that
+/// caller.
 #[derive(Debug, Clone)]
 pub struct PublicAddress {
     pub(crate) host: Option<String>,

@@ -1,4 +1,4 @@
-//! The core operations, and the groups and guides of the page `/docs/`.
+//! The navigation of the page `/docs/`: its groups of operations, its guides, and which operations are marked as core.
 
 use serde_json::{Map, Value, json};
 
@@ -42,7 +42,7 @@ impl Group {
 }
 
 impl Reference {
-    /// What the page reads. Every operation is in a group.
+    /// The JSON from which the page builds its navigation. Every operation is in a group.
     pub(crate) fn json(&self, endpoints: &[Endpoint]) -> Value {
         let is_listed = |id: &str| {
             self.groups.iter().any(|group| group.operations.split_whitespace().any(|it| it == id))
@@ -62,7 +62,7 @@ impl Reference {
         json!({ "groups": groups, "guides": guides })
     }
 
-    /// The first group with an operation whose path begins most like that of this one.
+    /// Chooses a group for an operation that no group lists: that of the operation with the most similar path.
     fn group_of(&self, new: &Endpoint, endpoints: &[Endpoint]) -> &'static str {
         let mut best = (0, OTHERS);
         for group in self.groups {

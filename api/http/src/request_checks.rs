@@ -52,7 +52,8 @@ fn weight(request: &HttpRequest, media_type: &str) -> (f32, u8) {
     for range in headers.flat_map(|text| text.split(',')) {
         let mut parts = range.split(';').map(str::trim);
         let name = parts.next().unwrap_or_default();
-        // Errors always have this type. Generated clients that prefer JSON name only it when they ask for a file.
+        // This media type is only for errors, so it is ignored. Some generated clients send it as their only `Accept` value when
+        // they ask for a file.
         if !name.contains('/') || name.eq_ignore_ascii_case(PROBLEM_JSON) {
             continue;
         }

@@ -21,7 +21,7 @@ pub type Reply<T> = Result<T, Problem>;
 
 const JSON: &[&str] = &["application/json"];
 
-/// Most bodies are shorter, and so are written without growing their buffer.
+/// The initial size of the buffer for a response. Most bodies are shorter.
 const USUAL_BODY_BYTES: usize = 4 << 10;
 
 /// A JSON body, in a request or in a response with status 200.

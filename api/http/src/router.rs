@@ -1,9 +1,8 @@
 //! Finds the operation for a request.
 //!
-//! All threads share one tree of paths. The router of the framework would compile a regular expression for every operation on every
-//! thread, and try them one after the other.
-//!
-//! The framework also reads all arguments at once, so it could validate a request before authenticating it.
+//! The router of actix is not used, for two reasons. It would compile a regular expression for every operation on every thread
+//! and try them in turn, whereas here all threads share one tree of paths. And it runs all extractors at once, so it could
+//! validate a request before authenticating it.
 
 use std::collections::BTreeMap;
 
@@ -11,6 +10,7 @@ use actix_web::web::{Data, Payload};
 use actix_web::{Error, HttpMessage as _, HttpRequest, HttpResponse};
 use itertools::Itertools as _;
 use matchit::InsertError;
+use percent_encoding::percent_decode_str;
 use permanence_service::audit::changed::noting_changes;
 
 use crate::Endpoint;
@@ -105,25 +105,12 @@ pub(super) fn no_such_path() -> Problem {
     Problem::new(ProblemCode::NotFound, "This path does not exist.")
 }
 
-/// The framework replaces invalid bytes with U+FFFD, so different ids would name the same record.
+/// Whether a path is UTF-8 after decoding. Actix replaces invalid bytes with U+FFFD, so different ids would name the same record.
 fn is_utf8(path: &str) -> bool {
-    let mut parts = path.split('%');
-    let mut bytes = parts.next().unwrap_or_default().as_bytes().to_vec();
-    for part in parts {
-        let escape = part.split_at_checked(2);
-        match escape.and_then(|(hex, rest)| Some((u8::from_str_radix(hex, 16).ok()?, rest))) {
-            Some((byte, rest)) => bytes.extend(std::iter::once(byte).chain(rest.bytes())),
-            None => bytes.extend("%".bytes().chain(part.bytes())),
-        }
-    }
-    std::str::from_utf8(&bytes).is_ok()
+    percent_decode_str(path).decode_utf8().is_ok()
 }
 
-/// The framework leaves these characters encoded, because they could change what the path means.
+/// Decodes `%2F`, `%2B` and `%25`, which actix leaves encoded because they could change what the path means.
 fn decoded(value: &str) -> String {
-    if !value.contains('%') {
-        return value.to_owned();
-    }
-    let value = value.replace("%2F", "/").replace("%2f", "/");
-    value.replace("%2B", "+").replace("%2b", "+").replace("%25", "%")
+    percent_decode_str(value).decode_utf8_lossy().into_owned()
 }

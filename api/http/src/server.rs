@@ -9,38 +9,38 @@ use actix_web::middleware::{Condition, from_fn};
 use actix_web::web::{Data, ServiceConfig};
 use actix_web::{App, HttpResponse, HttpServer, web};
 use futures_util::future::LocalBoxFuture;
-use permanence_service::Services;
 use permanence_service::outbound::is_local;
 
-use crate::app::{AppState, LatestState, State};
+use crate::app::{AppState, LatestState};
 use crate::description::Description;
-use crate::metrics::Metrics;
+use crate::metrics::{Metrics, RequestDurations};
+use crate::problem::Problem;
 use crate::router::{Router, dispatch};
 use crate::{
-    BodyLimit, Configure, FormLimit, Routes, UploadLimit, UploadRoom, docs, installation_metrics,
-    middleware, source_metrics,
+    BodyLimit, Configure, FormLimit, Routes, UploadLimit, UploadRoom, docs, middleware,
+    server_metrics,
 };
 
-/// Time in which a new connection must send its first request. The framework counts it from a clock that stands still while a thread
-/// works, so with its default of five seconds a busy server answers prompt requests with 408.
+/// Time in which a new connection must send its first request. Actix measures it with a cached clock that is not updated while a
+/// thread is busy, so with the default of five seconds a busy server answers prompt requests with 408.
 const FIRST_REQUEST_TIMEOUT: Duration = Duration::from_secs(60);
 
-/// What a command adds to the server of the API.
+/// What a command such as `sandbox` adds to the API's server.
 #[derive(Clone)]
 pub struct Extras<T> {
     /// Operations that the API description leaves out.
     pub routes: Configure,
-    /// Application data for their handlers.
+    /// Application data for the handlers of `routes`.
     pub data: T,
     /// Whether web pages on this machine can use the server, from any port.
     pub allows_local_origins: bool,
     /// Registers pages for browsers.
     pub pages: fn(&mut ServiceConfig, &T),
-    /// Further metrics, in the Prometheus text format.
+    /// Adds the program's own metrics to the response of `/metrics`.
     pub metrics: Option<MoreMetrics>,
 }
 
-pub type MoreMetrics = fn(State) -> LocalBoxFuture<'static, String>;
+pub type MoreMetrics = for<'a> fn(&'a mut Metrics, &'a AppState) -> LocalBoxFuture<'a, ()>;
 
 impl Default for Extras<()> {
     fn default() -> Self {
@@ -64,7 +64,7 @@ pub fn build_server_with(
     build_extended_server(latest, listener, routes, Extras::default())
 }
 
-/// The same with extras, and with a state that the caller can replace.
+/// Like [`build_server_with`], with extras and with a state that the caller can replace.
 pub fn build_extended_server<T: Clone + Send + 'static>(
     latest: Data<LatestState>,
     listener: TcpListener,
@@ -79,10 +79,9 @@ pub fn build_extended_server<T: Clone + Send + 'static>(
     let description =
         Data::new(Description::new(routes, settings.published_path(), state.examples.clone()));
     let uploads = UploadRoom::of(UploadLimit(settings.upload_limit));
-    let metrics = Data::new(Metrics::default());
+    let durations = Data::new(RequestDurations::default());
     if settings.metrics_port != 0 {
-        let address = (settings.host, settings.metrics_port);
-        serve_metrics(metrics.clone(), state.clone(), extras.metrics, address)?;
+        serve_metrics(durations.clone(), state.clone(), extras.metrics)?;
     }
     // Each server thread builds its own application from these shared data.
     let application = move || {
@@ -91,7 +90,7 @@ pub fn build_extended_server<T: Clone + Send + 'static>(
         App::new()
             .app_data(extras.data.clone())
             .app_data(latest.clone())
-            .app_data(metrics.clone())
+            .app_data(durations.clone())
             .app_data(router.clone())
             .app_data(description.clone())
             .app_data(BodyLimit(config.server.body_limit))
@@ -115,7 +114,8 @@ pub fn build_extended_server<T: Clone + Send + 'static>(
 fn cors(origins: &[String], allows_local: bool) -> Cors {
     let cors = Cors::default()
         .allowed_methods(["GET", "HEAD", "POST", "PUT", "PATCH", "DELETE"])
-        // Libraries add headers of their own, and a browser gives no reason if one is refused. The origin and the token protect the API.
+        // Client libraries add their own headers, and a browser gives no reason if one is refused. Allowing all is safe, because
+        // the origin and the token protect the API.
         .allow_any_header()
         .expose_headers([
             "content-disposition",
@@ -136,16 +136,14 @@ fn cors(origins: &[String], allows_local: bool) -> Cors {
 }
 
 fn serve_metrics(
-    metrics: Data<Metrics>,
+    durations: Data<RequestDurations>,
     state: Data<AppState>,
     more: Option<MoreMetrics>,
-    address: (String, u16),
 ) -> std::io::Result<()> {
-    let services = Data::new(state.services.clone());
+    let address = (state.config.server.host.clone(), state.config.server.metrics_port);
     let server = HttpServer::new(move || {
         App::new()
-            .app_data(metrics.clone())
-            .app_data(services.clone())
+            .app_data(durations.clone())
             .app_data(state.clone())
             .app_data(Data::new(more))
             .route("/metrics", web::get().to(render_metrics))
@@ -156,23 +154,15 @@ fn serve_metrics(
 }
 
 async fn render_metrics(
-    metrics: Data<Metrics>,
-    services: Data<Services>,
+    durations: Data<RequestDurations>,
     state: Data<AppState>,
     more: Data<Option<MoreMetrics>>,
-) -> HttpResponse {
-    let Services { councils, last_success, reloads, .. } = services.latest();
-    let mut text =
-        metrics.render() + &councils.render_health() + &last_success.render() + &reloads.render();
-    if let Ok(count) = services.store.not_overwritten().await {
-        let name = "permanence_redactions_not_overwritten";
-        let about = "Approved redactions whose traces may still be in the SQLite file.";
-        text = format!("{text}# HELP {name} {about}\n# TYPE {name} gauge\n{name} {count}\n");
+) -> Result<HttpResponse, Problem> {
+    let mut metrics = Metrics::default();
+    metrics.add_request_durations(&durations);
+    server_metrics::add_all(&mut metrics, &state.config, &state.services.latest()).await;
+    if let Some(add_more) = **more {
+        add_more(&mut metrics, &state).await;
     }
-    text += &source_metrics::render(&services.latest()).await;
-    text += &installation_metrics::render(&state.config, services.logs.alerts());
-    if let Some(more) = **more {
-        text += &more(state).await;
-    }
-    HttpResponse::Ok().content_type("text/plain; version=0.0.4").body(text)
+    metrics.response()
 }

@@ -1,6 +1,7 @@
-//! A list as a table for spreadsheets: one row for each item, one column for each member of its schema.
+//! Writes a list as CSV: one row for each item, and one column for each member of the item's schema.
 //!
-//! Columns taken from the rows would differ between pages. Only open objects still add such columns.
+//! The columns come from the schema and not from the rows, so that every page has the same ones. The exception is an *open
+//! object*, whose members the schema does not name: its members become further columns.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -12,8 +13,8 @@ use utoipa::ToSchema;
 /// Members that say what a client can do next, and nothing about the record.
 const LEFT_OUT: [&str; 6] = ["etag", "operations", "notOffered", "nextOperation", "step", "signAs"];
 
-/// Columns that come last although their schema has them earlier, so that the others keep their places, by the type of the items.
-/// They come last, in this order, because some programs read a table by position.
+/// For each type of item, the columns that are moved to the end, in this order. Some programs read a table by position, so a new
+/// column must not shift the others.
 const APPENDED: &[(&str, &str)] = &[
     ("BookingSummary", "heldOn"),
     ("BookingSummary", "about"),
@@ -77,7 +78,7 @@ const APPENDED: &[(&str, &str)] = &[
     ("TaskView", "filing"),
 ];
 
-/// The same for columns that also follow the members of open objects, such as `content.nextStep`.
+/// Like [`APPENDED`], but these columns also come after those from open objects, such as `content.nextStep`.
 const AFTER_MEMBERS: &[(&str, &str)] = &[
     ("TrackerEntryView", "decisions"),
     ("TrackerEntryView", "joinedByCondition"),
@@ -90,13 +91,13 @@ const AFTER_MEMBERS: &[(&str, &str)] = &[
 ];
 
 /// Maximum nesting of columns; it ends recursive schemas.
-const DEEPEST: usize = 8;
+const MAX_DEPTH: usize = 8;
 
 /// The columns that a list always has. The members of an object become columns such as `child.givenName`.
 #[derive(Default)]
 pub(super) struct Columns {
     names: Vec<String>,
-    /// Those that can hold an object whose members the schema does not name. They have the whole object as JSON.
+    /// The columns that can hold an open object. Each contains the whole object as JSON.
     open: BTreeSet<String>,
     /// Objects that can be null or empty. Each keeps an empty column, which spreadsheets may refer to.
     absent: Vec<String>,
@@ -125,7 +126,7 @@ impl Columns {
         let parts = parts(schema, schemas);
         let members = parts.iter().filter_map(|part| part.get("properties")?.as_object());
         let members: Vec<_> = members.flatten().collect();
-        if members.is_empty() || depth == DEEPEST {
+        if members.is_empty() || depth == MAX_DEPTH {
             let is_typed = parts.iter().any(|part| part.get("type").is_some_and(|it| it != "null"));
             if !is_typed || parts.iter().any(|part| has_type(part, "object")) {
                 self.open.insert(name.to_owned());
@@ -144,12 +145,12 @@ impl Columns {
         }
     }
 
-    /// Their names, in order.
+    /// The names of the columns, in order.
     pub(super) fn names(&self) -> Vec<&str> {
         self.names.iter().map(String::as_str).unique().collect()
     }
 
-    /// The names of those that hold an open object.
+    /// The names of the columns that hold an open object.
     pub(super) fn open(&self) -> Vec<&str> {
         self.open.iter().map(String::as_str).collect()
     }

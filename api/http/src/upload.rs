@@ -58,8 +58,8 @@ pub struct UploadRoom {
     size: usize,
 }
 
-/// The space of one upload, kept with the request until it has been answered.
-struct Taken(
+/// The share of [`UploadRoom`] that one upload holds until its request has been answered.
+struct ReservedSpace(
     #[expect(dead_code, reason = "it is given back when it is dropped")] OwnedSemaphorePermit,
 );
 
@@ -71,12 +71,12 @@ impl UploadRoom {
         Self { free: Arc::new(Semaphore::new(size)), size }
     }
 
-    async fn take(&self, bytes: usize) -> Result<Taken, Problem> {
+    async fn take(&self, bytes: usize) -> Result<ReservedSpace, Problem> {
         let size = kibibytes(bytes).clamp(self.size / MAX_AT_ONCE, self.size);
         let size = u32::try_from(size).unwrap_or(u32::MAX);
         let turn = Arc::clone(&self.free).acquire_many_owned(size);
         match tokio::time::timeout(UPLOAD_TIMEOUT, turn).await {
-            Ok(Ok(permit)) => Ok(Taken(permit)),
+            Ok(Ok(permit)) => Ok(ReservedSpace(permit)),
             _ => Err(Problem::new(
                 ProblemCode::Unavailable,
                 "Other uploads are in progress. Try again, or send the files as a form.",
@@ -124,7 +124,7 @@ where
         None => None,
     };
     let schema = BodySchema::of(request);
-    // The space goes with the work, which continues if the client hangs up.
+    // The reserved space moves into the closure, because parsing continues even if the client disconnects.
     let work = move || {
         let is_large = spool.file.is_some();
         let body = spool.into_bytes()?;
@@ -165,7 +165,7 @@ pub async fn off_worker<T: Send + 'static>(
     web::block(work).await.map_err(Problem::internal)
 }
 
-/// A body: its beginning in a file without a name, if it is large, and the rest in memory.
+/// A body that is being received. If it is large, its beginning is in an unnamed temporary file and only the rest is in memory.
 #[derive(Default)]
 struct Spool {
     file: Option<File>,

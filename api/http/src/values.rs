@@ -1,4 +1,4 @@
-//! Codes, times of day and reasons, as many requests and responses have them.
+//! Conversions of small values that many requests and responses share: codes, times of day, counts and reasons.
 
 use chrono::NaiveTime;
 use permanence_api_macros::dto;
@@ -51,7 +51,7 @@ pub fn number(counted: usize) -> u32 {
     u32::try_from(counted).unwrap_or(u32::MAX)
 }
 
-/// A value of a patch for a member that cannot be cleared.
+/// Reads a member of a patch that cannot be cleared: null is an error.
 pub fn kept<T>(pointer: &str, patch: Patch<T>) -> Reply<Option<T>> {
     match patch {
         Patch::Absent => Ok(None),
@@ -76,7 +76,8 @@ fn invalid(pointer: &str, code: &str, message: &str) -> Problem {
     Problem::invalid(vec![FieldError::body(pointer, code, message)])
 }
 
-/// A rulebook's JSON Schema for a form library, whose default validator may refuse the draft that `$schema` names.
+/// Prepares a rulebook's JSON Schema for a front end. `$schema` is removed, because a form library's validator may refuse the
+/// draft that it names.
 pub fn form_schema(schema: &Map<String, Value>) -> Value {
     let mut schema = schema.clone();
     schema.shift_remove("$schema");

@@ -35,7 +35,7 @@ pub(crate) fn implement<'a>(
     })
 }
 
-/// A copy of a value as this type.
+/// The expression that converts a record's field to the type of the response's member.
 fn copied(value: &TokenStream, ty: &Type) -> TokenStream {
     let each = inner(ty).map(|inner| copied(&quote!((*it)), &inner));
     match outer(ty).as_deref() {

@@ -33,7 +33,7 @@ impl Kind {
         matches!(self, Self::Input | Self::Both | Self::Query)
     }
 
-    /// Whether it is part of a request body.
+    /// Whether the type is part of a request body.
     fn is_in_bodies(self) -> bool {
         matches!(self, Self::Input | Self::Both)
     }

@@ -89,7 +89,7 @@ pub(crate) fn expand(attribute: TokenStream, item: TokenStream) -> syn::Result<T
         quote!(let #value = <#ty as ::actix_web::FromRequest>::from_request(&request, &mut payload).await?;)
     });
     let mut steps: Vec<TokenStream> = read.collect();
-    // After the authorisation: an unauthenticated caller learns only that authentication failed.
+    // This check comes after the authorisation, so that an unauthenticated caller learns only that authentication failed.
     steps.insert(
         usize::from(!attribute.public),
         quote!(::permanence_http::check_entry(&request, <#returned as ::permanence_http::openapi::Answers>::PRODUCES, #queries)?;),

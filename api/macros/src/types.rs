@@ -1,4 +1,4 @@
-//! Reads the type of a member as it is written.
+//! Inspects the type of a struct's field by its syntax, because a macro cannot resolve types.
 
 use syn::Type;
 
@@ -23,7 +23,7 @@ pub(crate) fn inner(ty: &Type) -> Option<Type> {
     })
 }
 
-/// Whether it is `Vec<String>`, also as an option.
+/// Whether the type is `Vec<String>` or `Option<Vec<String>>`.
 pub(crate) fn is_list_of_texts(ty: &Type) -> bool {
     match (outer(ty).as_deref(), inner(ty)) {
         (Some("Option"), Some(list)) => is_list_of_texts(&list),

@@ -21,7 +21,7 @@ pub use self::windows::{files, library, machine, process, signals};
 /// Only Linux has the protection of plugins and of private files that production mode needs.
 pub const HAS_PRODUCTION_MODE: bool = cfg!(target_os = "linux");
 
-/// Tells a file from another that has taken its name.
+/// Identifies a file independently of its path, to notice when another file has replaced it.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct FileId {
     pub device: u64,
@@ -32,7 +32,7 @@ pub struct FileId {
 #[derive(Debug)]
 pub struct Opened {
     pub file: File,
-    /// That of the file, then of its folder, then of each folder above. Windows has none.
+    /// The ownership of the file, then of its folder, then of each folder above. Empty on Windows.
     pub ownership: Vec<Ownership>,
 }
 
@@ -62,7 +62,7 @@ pub fn temporary_folder(purpose: &str) -> io::Result<TempDir> {
     })
 }
 
-/// The same in another folder.
+/// Like [`temporary_folder`], inside `parent`.
 pub fn temporary_folder_in(parent: &Path, purpose: &str) -> io::Result<TempDir> {
     files::private_folder(parent, &format!("{TEMPORARY_PREFIX}{purpose}-"))
 }

@@ -7,8 +7,8 @@ use std::ops::Range;
 
 use unicode_bidi::{BidiClass, bidi_class};
 
-/// Limits how often a text with brackets that never close is read again.
-const DEEPEST: usize = 4;
+/// Limits the nesting of brackets, so that a text with many unclosed ones is not scanned again and again.
+const MAX_DEPTH: usize = 4;
 
 /// The parts of a line that are read from right to left, in order.
 pub(crate) fn right_to_left(line: &str) -> Vec<Range<usize>> {
@@ -35,13 +35,14 @@ fn is_right_to_left(c: char) -> bool {
     !c.is_ascii() && matches!(bidi_class(c), BidiClass::R | BidiClass::AL)
 }
 
-/// Length of the part with which a text begins: to its last letter before one of the other direction, with whole brackets.
+/// The length of the right-to-left part at the start of a text. It ends with the last right-to-left letter before a left-to-right
+/// one, and never splits a pair of brackets.
 fn length(text: &str) -> usize {
     let (mut end, mut last_letter, mut depth) = (0, 0, 0);
     for (at, c) in text.char_indices() {
         match (c, bidi_class(c)) {
             (_, BidiClass::L) => break,
-            ('(' | '[' | '«', _) if depth == DEEPEST => break,
+            ('(' | '[' | '«', _) if depth == MAX_DEPTH => break,
             ('(' | '[' | '«', _) => depth += 1,
             (')' | ']' | '»', _) if depth == 0 => break,
             (')' | ']' | '»', _) => {

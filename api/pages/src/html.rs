@@ -41,7 +41,7 @@ pub fn html_overview(document: &Document, data: &str) -> String {
     render(document, super::overview::STYLE, data)
 }
 
-/// The data that an overview was written with.
+/// Extracts the hidden `data` from a page that [`html_overview`] has written.
 #[must_use]
 pub fn overview_data(page: &str) -> Option<String> {
     let data = page.split_once(DATA)?.1.split_once('"')?.0.to_owned();

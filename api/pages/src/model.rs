@@ -43,9 +43,9 @@ pub enum Block {
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Bar {
-    /// What it counts.
+    /// What the bar counts.
     pub label: String,
-    /// Number; `None` if it is not shown.
+    /// The number that the bar shows; `None` if it is withheld.
     pub count: Option<u64>,
 }
 

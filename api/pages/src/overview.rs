@@ -1,7 +1,7 @@
-//! The layout of an overview, whose blocks up to the first page break are one sheet of A4.
+//! Shortens the texts of an overview, so that everything before its first page break fits on one sheet of A4.
 //!
-//! A page without scripts cannot measure itself, so each text of the sheet gets a fixed number of lines, and is cut here. The
-//! numbers are those of `overview.css` in print, in points.
+//! An HTML page without scripts cannot measure itself, so each text gets a fixed number of lines, and its width is estimated
+//! here. The measures are in points, and must match the print styles of `overview.css`.
 
 use super::model::{Run, Text};
 
@@ -31,7 +31,8 @@ pub fn row_within(cells: [Text; 3], ending: &str, lines: u8) -> Vec<Text> {
     vec![within(first, lines, left), middle, within(last, lines, right)]
 }
 
-/// The last plain part of the text gives way to the ending. If that is not enough, the result has more lines.
+/// Appends `ending` to a text, and shortens the text's last plain part to make room. If that is not enough, the result has more
+/// lines than asked for.
 fn ending_with(Text(mut runs): Text, ending: &str, lines: u8, width: f32) -> Text {
     let words = match runs.pop_if(|it| matches!(it, Run::Plain(_))) {
         Some(Run::Plain(words)) => words,
@@ -47,9 +48,9 @@ fn ending_with(Text(mut runs): Text, ending: &str, lines: u8, width: f32) -> Tex
     all.find(|it| within(it.clone(), lines, width) == *it).unwrap_or_else(|| with(""))
 }
 
-/// Lines break between words, and inside a word that is longer than a line.
+/// Cuts a text to this many lines. Lines break between words, and inside a word that is longer than a line.
 fn within(text: Text, lines: u8, width: f32) -> Text {
-    let mut place = Place { line: 1, used: 0.0, lines, width };
+    let mut place = TextCursor { line: 1, used: 0.0, lines, width };
     let mut kept = Vec::new();
     for mut run in text.0 {
         let fits = match &mut run {
@@ -68,15 +69,15 @@ fn within(text: Text, lines: u8, width: f32) -> Text {
     Text(kept)
 }
 
-/// Where the next character goes.
-struct Place {
+/// The position of the next character in the lines of a text.
+struct TextCursor {
     line: u8,
     used: f32,
     lines: u8,
     width: f32,
 }
 
-impl Place {
+impl TextCursor {
     /// Shortens a text to what fits, and returns whether that is all of it.
     fn take(&mut self, text: &mut String, size: f32) -> bool {
         let length = |part: &str| part.chars().map(advance).sum::<f32>() * size;
@@ -84,13 +85,13 @@ impl Place {
         let parts: Vec<&str> = text
             .split_inclusive(' ')
             .flat_map(|word| match is_long(word) {
-                // Such a word begins a new line, for which the empty part stands.
+                // A word that is longer than a line is split into characters. The empty first part makes it begin on a new line.
                 true => std::iter::once("").chain(word.split_inclusive(|_| true)).collect(),
                 false => vec![word],
             })
             .collect();
         let fitting = parts.into_iter().take_while(|part| {
-            // The last line keeps room for the sign of a cut.
+            // The last line keeps room for the ellipsis.
             let room = self.width - if self.line == self.lines { FONT } else { 0.0 };
             let has_room = self.used == 0.0
                 || (!part.is_empty() && self.used + length(part.trim_end()) <= room);
@@ -110,7 +111,7 @@ impl Place {
     }
 }
 
-/// At least the width of a character in Arial, as a share of the font's size.
+/// An upper bound on the width of a character in Arial, as a share of the font size.
 const fn advance(c: char) -> f32 {
     match c {
         'i' | 'j' | 'l' | '\'' => 0.23,

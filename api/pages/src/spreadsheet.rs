@@ -30,9 +30,9 @@ impl From<Option<NaiveDate>> for Cell {
     }
 }
 
-/// Writes a table as CSV in UTF-8, with the mark by which spreadsheets recognise it.
+/// Writes a table as CSV in UTF-8, with a byte order mark so that Excel recognises the encoding.
 ///
-/// A spreadsheet would calculate a text such as `=1+1`. An apostrophe before it keeps it a text.
+/// A spreadsheet would calculate a text such as `=1+1`, so an apostrophe is put before it.
 #[must_use]
 pub fn csv(head: &[&str], rows: impl IntoIterator<Item = Vec<Cell>>) -> Vec<u8> {
     let mut out = "\u{feff}".as_bytes().to_vec();

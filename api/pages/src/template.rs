@@ -45,7 +45,7 @@ pub fn fill(template: &str, values: &serde_json::Value) -> Result<Vec<Block>, Te
     environment.add_filter("date", date);
     environment.add_filter("join", join);
     environment.add_filter("length", |value: Value| value.len().unwrap_or_default());
-    // A value that a document does not have is null.
+    // In a template, `is defined` is also false for null, because a missing value of a document is null.
     environment.add_test("defined", |value: &Value| !value.is_none() && !value.is_undefined());
     let filled = environment.render_str(template, Serde(values)).map_err(said)?;
     Ok(blocks(&filled))
@@ -117,7 +117,7 @@ fn join(list: Value, between: Option<String>) -> Result<String, minijinja::Error
 }
 
 fn blocks(markdown: &str) -> Vec<Block> {
-    let mut reader = Reader::default();
+    let mut reader = MarkdownReader::default();
     for event in Parser::new_ext(markdown, Options::ENABLE_TABLES) {
         reader.read(event);
     }
@@ -125,7 +125,7 @@ fn blocks(markdown: &str) -> Vec<Block> {
 }
 
 #[derive(Default)]
-struct Reader {
+struct MarkdownReader {
     blocks: Vec<Block>,
     /// The text that is being read.
     runs: Vec<Run>,
@@ -140,7 +140,7 @@ struct Reader {
     rows: Vec<Vec<Text>>,
 }
 
-impl Reader {
+impl MarkdownReader {
     fn read(&mut self, event: Event<'_>) {
         match event {
             Event::Start(Tag::Strong | Tag::Emphasis) => self.bold += 1,

@@ -17,7 +17,7 @@ pub(crate) struct Tag {
     line: usize,
     /// The first word of a statement; empty for a placeholder.
     statement: &'static str,
-    /// The rest, with nothing between its quotes.
+    /// The rest of the tag, with the content of its string literals removed.
     code: String,
 }
 
@@ -57,7 +57,7 @@ pub(crate) fn tags(template: &str) -> Result<Vec<Tag>, TemplateError> {
     Ok(tags)
 }
 
-/// The code with nothing between its quotes; `None` if a quote is not closed or a character is not allowed.
+/// Removes the content of string literals; `None` if a quote is not closed or a character is not allowed.
 fn without_texts(code: &str) -> Option<String> {
     let (mut kept, mut quote) = (String::new(), None);
     for c in code.chars() {
@@ -101,7 +101,7 @@ pub fn check_names(template: &str, values: &Value) -> Result<(), TemplateError> 
         if filters.any(|name| !FILTERS.contains(&name)) {
             return Err(fault(*line, UNKNOWN_FILTER));
         }
-        // Filling reports the errors of syntax.
+        // Syntax errors are ignored here, because filling the template reports them.
         let names = environment.compile_expression(code).map(|it| it.undeclared_variables(true));
         if names.unwrap_or_default().iter().any(|name| find(name, &loops, values).is_none()) {
             return Err(fault(*line, UNKNOWN_NAME));

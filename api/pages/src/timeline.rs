@@ -8,7 +8,7 @@ pub const WHOLE: u16 = 1_000;
 #[derive(Debug, Clone, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct Timeline {
-    /// What it shows, for readers who cannot see it.
+    /// A description of the picture, for readers who cannot see it.
     pub text: String,
     /// A later span covers an earlier one.
     pub spans: Vec<Span>,
@@ -35,7 +35,7 @@ pub enum SpanKind {
 }
 
 impl SpanKind {
-    /// Its share of the picture's height, which tells the kinds apart without their colours.
+    /// The share of the picture's height for this kind of span, so that kinds can be told apart without colour.
     pub(crate) const fn thickness(self) -> f32 {
         match self {
             Self::NotInCare => 0.04,
@@ -49,7 +49,7 @@ impl SpanKind {
         }
     }
 
-    /// Its name in the key, and its colour. Each has a contrast of at least 3 with white.
+    /// The name of this kind of span in the key, and its colour. Each colour has a contrast of at least 3:1 with white.
     pub(crate) const fn look(self) -> (&'static str, [u8; 3]) {
         match self {
             Self::NotInCare => ("Not in care", [0x8a, 0x8a, 0x8a]),
@@ -67,7 +67,7 @@ impl SpanKind {
 }
 
 impl Span {
-    /// Its left edge, top, width and height in a picture of this size. A gap between placements shows each move.
+    /// The span's left edge, top, width and height in a picture of this size. A gap between placements shows each move.
     pub(crate) fn area(self, width: f32, height: f32) -> [f32; 4] {
         let unit = width / f32::from(WHOLE);
         let (left, length) = (self.from, self.to.saturating_sub(self.from));

@@ -43,8 +43,8 @@ pub fn workbook(sheets: &[Sheet]) -> Result<Vec<u8>, WorkbookError> {
     titled_workbook(sheets, "", "")
 }
 
-/// The same, with a title above each printed page, and the columns up to the heading `frozen_to` frozen. A sheet without that
-/// heading has its first column frozen.
+/// Like [`workbook`], with a title above each printed page, and the columns up to the heading `frozen_to` frozen. A sheet without
+/// that heading has its first column frozen.
 ///
 /// # Errors
 ///

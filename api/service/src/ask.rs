@@ -1,6 +1,4 @@
-//! Evaluates a council's policy for the other services and reads the answers.
-//!
-//! Panel services get everything that depends on the council from here: answers of its policy and the panels of its rulebook.
+//! [`CouncilContext`], through which use cases put questions to a council's policy and read the panels of its rulebook.
 
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -33,7 +31,7 @@ impl CouncilContext {
         self.services.work(&self.caller)
     }
 
-    /// Looks records of the council up by their keys; see [`Store::read`](permanence_store::Store::read).
+    /// Runs short reads of the council's records, such as look-ups by key; see [`Store::read`](permanence_store::Store::read).
     pub async fn read<T: Send + 'static>(
         &self,
         work: impl AsyncFnOnce(&mut Conn, &CouncilCode) -> Result<T, StoreError>,
@@ -146,7 +144,7 @@ impl CouncilContext {
         self.ask_edition(self.policy(as_of)?, capabilities, as_of, facts).await
     }
 
-    /// The same for an edition that need not be in force on that day.
+    /// Like [`Self::ask_several`], for a given edition, which need not be in force on that day.
     pub async fn ask_edition<const N: usize>(
         &self,
         policy: &Policy,
@@ -158,7 +156,8 @@ impl CouncilContext {
         self.ask_with(policy, &calendar, capabilities, as_of, facts).await
     }
 
-    /// The same with the calendar that [`Calendar::of`] has returned for this edition, these capabilities and this day.
+    /// Like [`Self::ask_edition`], with a calendar that [`Calendar::of`] has already loaded for this edition, these capabilities
+    /// and this day.
     pub async fn ask_with<const N: usize>(
         &self,
         policy: &Policy,
@@ -194,7 +193,7 @@ impl CouncilContext {
         Ok(answers)
     }
 
-    /// Also returns the facts that the edition rejects.
+    /// Builds a policy question. Also returns the names of the facts whose values the edition rejects.
     fn question(
         &self,
         policy: &Policy,

@@ -1,6 +1,6 @@
 //! Caches a computed result for each case, such as "nothing is due", until the case's records change.
 //!
-//! Changed cases are found in the audit trail, where each change has a position. So the cache is correct with several
+//! Changed cases are found in the audit log, where each change has a position. So the cache is correct with several
 //! servers on one database. A restore or a failover adds an event for the whole council, which clears the cache.
 
 use std::collections::HashMap;
@@ -22,14 +22,14 @@ pub struct Judged {
     pub findings: Vec<Finding>,
 }
 
-/// The state of a council's records when they were read.
+/// Identifies the state of a council's records at the time of a read, so that the cache can tell what is out of date.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Mark {
-    /// Position of the last event in the audit trail.
+    /// Position of the last event in the audit log.
     pub seq: i64,
     /// The periods that the imports cover; facts about every child depend on them.
     pub coverage: Coverage,
-    /// What changed since the position that was asked about.
+    /// The cases that changed after the position that the cache had reached.
     pub changed: Changed,
 }
 
@@ -40,14 +40,14 @@ pub enum Changed {
     All,
 }
 
-/// What was computed for the cases of all councils as of the current day: the findings, unless another type is named.
+/// A cache with one value for each case of each council, valid for the current day. By default the value is the case's findings.
 #[derive(Debug)]
 pub struct Board<T = Arc<Judged>> {
-    councils: Mutex<HashMap<CouncilCode, Kept<T>>>,
+    councils: Mutex<HashMap<CouncilCode, CachedCouncil<T>>>,
 }
 
 #[derive(Debug)]
-struct Kept<T> {
+struct CachedCouncil<T> {
     as_of: NaiveDate,
     seq: i64,
     coverage: Coverage,
@@ -61,13 +61,13 @@ impl<T> Default for Board<T> {
 }
 
 impl<T: Clone> Board<T> {
-    /// The position in the audit trail up to which everything for this day is right.
+    /// The position in the audit log up to which the cached values for this day are known to be current.
     pub fn seq(&self, council: &CouncilCode, as_of: NaiveDate) -> Option<i64> {
         let councils = self.councils();
         councils.get(council).filter(|kept| kept.as_of == as_of).map(|kept| kept.seq)
     }
 
-    /// Drops what is out of date, and returns what is known about these cases.
+    /// Drops the values that are out of date, and returns the cached value of each of these cases.
     pub fn find(
         &self,
         council: &CouncilCode,
@@ -76,7 +76,7 @@ impl<T: Clone> Board<T> {
         cases: impl Iterator<Item = CaseId>,
     ) -> Vec<Option<T>> {
         let mut councils = self.councils();
-        let empty = || Kept {
+        let empty = || CachedCouncil {
             as_of,
             seq: mark.seq,
             coverage: mark.coverage.clone(),
@@ -96,7 +96,7 @@ impl<T: Clone> Board<T> {
         cases.map(|id| kept.cases.get(&id).cloned()).collect()
     }
 
-    /// Keeps something new, unless the records changed after the mark.
+    /// Stores new values, unless the records have changed since `mark` was read.
     pub fn keep(
         &self,
         council: &CouncilCode,
@@ -112,8 +112,8 @@ impl<T: Clone> Board<T> {
         }
     }
 
-    fn councils(&self) -> MutexGuard<'_, HashMap<CouncilCode, Kept<T>>> {
-        // A thread that panicked here left whole entries behind.
+    fn councils(&self) -> MutexGuard<'_, HashMap<CouncilCode, CachedCouncil<T>>> {
+        // A poisoned lock is safe to use, because a panic cannot leave an entry half written.
         self.councils.lock().unwrap_or_else(PoisonError::into_inner)
     }
 }

@@ -1,6 +1,7 @@
-//! The sittings that are passed to rules: the stored ones, and after the last of them the dates of the panel's pattern.
+//! Provides the dates of a council's sittings as facts for rules, such as a due date that depends on the next sitting.
 //!
-//! The pattern would count a moved sitting on its old day. The price is that a new, moved or cancelled sitting re-evaluates the caseload.
+//! The stored sittings are used, and after the last of them the dates from the panel's regular pattern. The pattern alone would
+//! count a moved sitting on its old day. As a result, adding, moving or cancelling a sitting re-evaluates all cases.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -27,8 +28,9 @@ const REACH: Months = Months::new(24);
 #[derive(Debug, Clone, Default)]
 pub struct Calendar(Arc<BTreeMap<Code, Facts>>);
 
-/// Today's calendar, with all that it was made from. Nearly every question needs it, and sittings rarely change.
-struct Built {
+/// The cached calendar for today, with the inputs from which it was built. Nearly every question needs it, and sittings rarely
+/// change.
+struct CachedCalendar {
     version: Option<Vec<u8>>,
     as_of: NaiveDate,
     panels: Vec<Panel>,
@@ -36,7 +38,7 @@ struct Built {
 }
 
 impl Calendar {
-    /// Reads it, if a rule of these capabilities looks for sittings.
+    /// Loads the calendar; it is empty unless a rule of these capabilities reads sittings.
     pub fn of<'a>(
         context: &'a CouncilContext,
         policy: &'a Policy,
@@ -44,17 +46,18 @@ impl Calendar {
         as_of: NaiveDate,
     ) -> LocalBoxFuture<'a, Result<Self, ServiceError>> {
         Box::pin(async move {
-            // Questions on sittings and reports bring the dates that they are about.
-            let is_told =
+            // Questions about sittings and reports already contain the dates that they are about.
+            let brings_own_dates =
                 |it: &Capability| matches!(it, Capability::Sittings | Capability::Reports);
-            if capabilities.iter().any(is_told)
+            if capabilities.iter().any(brings_own_dates)
                 || !capabilities.iter().any(|it| policy.reads_sittings(*it))
             {
                 return Ok(Self::default());
             }
-            // The version is read first, so a change in between only causes another reading.
+            // The version is read before the sittings, so a change in between only makes the next request load them again.
             let version = context.read(calendar_version).await?;
-            let kept = context.services.kept.of::<Lock<Option<Built>>>(&context.caller.council);
+            let kept =
+                context.services.kept.of::<Lock<Option<CachedCalendar>>>(&context.caller.council);
             let panels = &policy.rulebook.panels;
             if let Some(built) = &*kept.lock().await
                 && (&built.version, built.as_of, &built.panels) == (&version, as_of, panels)
@@ -64,7 +67,7 @@ impl Calendar {
             let calendar = Self::read(context, panels, as_of).await?;
             if as_of == context.services.today() {
                 let (panels, calendar) = (panels.clone(), calendar.clone());
-                *kept.lock().await = Some(Built { version, as_of, panels, calendar });
+                *kept.lock().await = Some(CachedCalendar { version, as_of, panels, calendar });
             }
             Ok(calendar)
         })
@@ -88,8 +91,10 @@ impl Calendar {
 
     /// Adds the sittings of the panel that a question is about, unless the question states a calendar of its own.
     pub fn add_to(&self, policy: &Policy, facts: &mut Facts) {
-        let is_told = !facts.is_absent(fact::PANEL_DATES) || !facts.is_absent(fact::ANCHOR_DATE);
-        let panel = policy.panel(facts.code(fact::PANEL).map(Code::as_str)).filter(|_| !is_told);
+        let brings_own_dates =
+            !facts.is_absent(fact::PANEL_DATES) || !facts.is_absent(fact::ANCHOR_DATE);
+        let panel =
+            policy.panel(facts.code(fact::PANEL).map(Code::as_str)).filter(|_| !brings_own_dates);
         let own = panel.and_then(|panel| self.0.get(&panel.code));
         for (name, value) in own.into_iter().flat_map(Facts::iter) {
             facts.insert(name.clone(), value.clone());
@@ -103,14 +108,14 @@ pub struct SittingDays(BTreeMap<Code, PanelDays>);
 
 #[derive(Debug)]
 struct PanelDays {
-    /// In order.
+    /// The days of the sittings, in order.
     held: Vec<NaiveDate>,
-    /// The days for which a sitting was planned, each with its day now; `None` if it is cancelled.
+    /// For each day on which a sitting was originally planned, its current day; `None` if it is cancelled.
     planned: BTreeMap<NaiveDate, Option<NaiveDate>>,
 }
 
 impl SittingDays {
-    /// Reads those from a day on.
+    /// Loads the days of the sittings from a day on.
     pub async fn since(context: &CouncilContext, from: NaiveDate) -> Result<Self, ServiceError> {
         let today = context.services.today();
         let read =
@@ -135,7 +140,7 @@ impl SittingDays {
         self.0.get(panel)?.held.iter().copied().find(|it| *it >= day)
     }
 
-    /// The sitting that takes the place of one that was moved from this day, or cancelled.
+    /// The day of the sitting that replaces one which was planned for this day and then moved or cancelled.
     #[must_use]
     pub fn in_place_of(&self, panel: &str, day: NaiveDate) -> Option<NaiveDate> {
         let own = self.0.get(panel).filter(|it| !it.held.contains(&day))?;
@@ -145,7 +150,7 @@ impl SittingDays {
 
 fn facts_of(panel: &Panel, days: &[&PlannedDay], from: NaiveDate, as_of: NaiveDate) -> Facts {
     let mut dates: Vec<NaiveDate> = days.iter().filter_map(|it| it.held_on).collect();
-    // A day from which a sitting was moved, or on which it was cancelled, is not free for the pattern.
+    // The pattern continues only after the last planned day, even if that sitting was moved or cancelled.
     if let Some(last) = days.iter().map(|it| it.planned_on).max() {
         let regular = days.iter().rev().filter(|it| !it.off_pattern).filter_map(|it| it.held_on);
         let mut fitting = regular.chain(days.iter().map(|it| it.planned_on));

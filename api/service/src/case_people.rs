@@ -1,7 +1,8 @@
-//! The people whom a case names. Scope, tasks, mail and the names in letters follow from this one list.
+//! The people whom a case names, such as its social worker, manager and carers. Access, tasks, mail and the names in letters all
+//! follow from this list.
 //!
-//! It is in `details`, which the history, merges and redactions already cover. `cases.people_key` has a digest of each member
-//! of staff, to find a caller's cases.
+//! The list is stored in the case's `details`, so the history, merges and redactions cover it. The column `cases.people_key` has
+//! a digest of each member of staff, by which a caller's cases are found.
 
 use chrono::NaiveDate;
 use permanence_core::Code;
@@ -22,7 +23,7 @@ const LAWYER: &str = "local_authority_lawyer";
 const SUPERVISOR: &str = "supervising_social_worker";
 const CARER: &str = "foster_carer";
 
-/// The columns of a table and the members of a sync that name people, each with its role.
+/// The names under which an imported table or a sync gives people, each with the role that it means.
 pub const COLUMNS: [(&str, &str); 6] = [
     ("teamManager", TEAM_MANAGER),
     ("reviewingOfficer", "independent_reviewing_officer"),
@@ -32,7 +33,7 @@ pub const COLUMNS: [(&str, &str); 6] = [
     ("carers", CARER),
 ];
 
-/// Separates several people in one of these.
+/// Separates several people in one of the [`COLUMNS`].
 pub const SEPARATOR: &str = "; ";
 
 /// One person in one role for a child.
@@ -44,7 +45,8 @@ pub struct CasePerson {
     /// For a carer of whom the council keeps no record.
     pub name: Option<String>,
     pub from: Option<NaiveDate>,
-    /// Whether they work for carers, and were named when the case already said who does.
+    /// Whether this person works for the carers, and was added when the case already recorded who does. That can indicate new
+    /// carers.
     #[serde(default, rename = "isChange", skip_serializing_if = "std::ops::Not::not")]
     pub is_change: bool,
 }
@@ -73,7 +75,8 @@ impl CasePerson {
         self.is_carer() || self.role.as_str().ends_with(SUPERVISOR)
     }
 
-    /// The value of `is_change` after this list. `was_known` says that a list without any staff of carers was meant so.
+    /// Computes `is_change` for this person from the earlier list. `was_known` means that an earlier list without any staff of
+    /// the carers was complete, and not just unfilled.
     #[must_use]
     pub fn is_change_from(&self, before: &[Self], was_known: bool) -> bool {
         let mut earlier = before.iter().filter(|it| it.works_for_carers());
@@ -88,14 +91,14 @@ impl CasePerson {
         self.ends_with_placement() && self.staff().is_some()
     }
 
-    /// The reference, unless the role is a carer's.
+    /// The person's reference if they are staff; `None` for a carer.
     #[must_use]
     pub fn staff(&self) -> Option<&String> {
         self.person.as_ref().filter(|_| !self.is_carer())
     }
 }
 
-/// The usual name of a post that policies call differently.
+/// The standard code of a post for which policies have several names.
 fn usual(role: &str) -> &str {
     match role {
         "fostering_family_finder" | "adoption_family_finder" | "fostering_permanency_worker" => {
@@ -113,13 +116,14 @@ pub fn is_same_post(one: &str, other: &str) -> bool {
     usual(one) == usual(other)
 }
 
-/// Whether a post has many holders of whom each sees only the cases that name them.
+/// Whether a post has many holders, each of whom sees only the cases that name them.
 #[must_use]
 pub fn needs_naming(role: &str) -> bool {
     [FAMILY_FINDER, SUPERVISOR].contains(&usual(role))
 }
 
-/// The list without the social worker, as it is stored. One that cannot be read names no one, and so gives no access.
+/// The stored list of people, which lacks the social worker. A list that cannot be parsed counts as empty, and so gives no
+/// access.
 #[must_use]
 pub fn stored(details: &Value) -> Vec<CasePerson> {
     details.get(MEMBER).and_then(|list| Vec::deserialize(list).ok()).unwrap_or_default()
@@ -134,7 +138,8 @@ pub fn store(case: &mut Case, people: &[CasePerson]) {
     }
 }
 
-/// The whole list, the social worker first. The case itself says who that is, and an entry adds only the day.
+/// All people of a case, the social worker first. The social worker comes from the case's own field; a stored entry only adds
+/// their first day.
 #[must_use]
 pub fn of(case: &Case) -> Vec<CasePerson> {
     let (workers, others): (Vec<CasePerson>, Vec<CasePerson>) =
@@ -151,7 +156,8 @@ pub fn of(case: &Case) -> Vec<CasePerson> {
     worker.into_iter().chain(others).collect()
 }
 
-/// Those of a list who have their role on a day. A member of staff takes over from those who had it from an earlier day.
+/// Filters a list to the people who have their role on a day. A member of staff replaces those who had the same role from an
+/// earlier day.
 #[must_use]
 pub fn on_day(mut people: Vec<CasePerson>, day: NaiveDate) -> Vec<CasePerson> {
     people.retain(|it| it.from <= Some(day));
@@ -172,7 +178,7 @@ pub fn in_role(case: &Case, role: &str, day: NaiveDate) -> Vec<CasePerson> {
     people
 }
 
-/// The references of the staff among them.
+/// The references of the staff in a role on a day.
 #[must_use]
 pub fn staff_in_role(case: &Case, role: &str, day: NaiveDate) -> Vec<String> {
     in_role(case, role, day).iter().filter_map(CasePerson::staff).cloned().collect()
@@ -189,7 +195,7 @@ pub fn other_staff(details: &Value, day: NaiveDate) -> Vec<String> {
         .collect()
 }
 
-/// The people in a role as a table or a sync names them.
+/// The people in a role as one text, in the format of an imported table or a sync.
 #[must_use]
 pub fn text_of(case: &Case, role: &str, day: NaiveDate) -> Option<String> {
     let own = on_day(stored(&case.details), day).into_iter().filter(|it| it.role == *role);
@@ -197,7 +203,7 @@ pub fn text_of(case: &Case, role: &str, day: NaiveDate) -> Option<String> {
     (!names.is_empty()).then(|| names.join(SEPARATOR))
 }
 
-/// Whether a sync or a table has named a person in a role. The details of a case have what each source last sent.
+/// Whether an import or a sync named this person in this role, according to the values that each source last sent.
 #[must_use]
 pub fn is_from_source(details: &Value, role: &str, person: &str) -> bool {
     let Some((column, _)) = COLUMNS.iter().find(|it| it.1 == role) else { return false };
@@ -206,7 +212,7 @@ pub fn is_from_source(details: &Value, role: &str, person: &str) -> bool {
     texts.any(|text| text.split(SEPARATOR).any(|it| it == person))
 }
 
-/// A text that names people, in the form of [`text_of`].
+/// Normalises a text that names people to the format of [`text_of`].
 #[must_use]
 pub fn tidy(text: &str) -> Option<String> {
     let names: Vec<&str> = text.split(';').map(bare).filter(|it| !it.is_empty()).collect();
@@ -235,7 +241,8 @@ pub fn set_text(case: &mut Case, role: &str, text: Option<&str>, from: NaiveDate
     store(case, &people);
 }
 
-/// The column by which the cases of a member of staff are found. It has digests, so no character needs an escape.
+/// The value of the column `people_key`, by which the cases of a member of staff are found. It contains digests, so `LIKE` needs
+/// no escapes.
 #[must_use]
 pub fn search_key(case: &Case) -> Option<String> {
     let people = stored(&case.details);

@@ -1,4 +1,4 @@
-//! Codes in a council's code lists.
+//! Looks up, validates and labels the codes in a council's code lists.
 
 use chrono::NaiveDate;
 use permanence_core::Code;
@@ -16,7 +16,7 @@ pub fn label(policy: &Policy, code: &str) -> String {
     Code::new(code).map_or_else(|_| code.to_owned(), labelled)
 }
 
-/// A label as a sentence has it after its first word. An abbreviation and a proper name keep their capitals.
+/// Formats a label for the middle of a sentence: in lower case, except for abbreviations and proper names.
 #[must_use]
 pub fn in_sentence(label: &str) -> String {
     let is_name = label.split(' ').take(2).flat_map(str::chars).skip(1).any(char::is_uppercase);

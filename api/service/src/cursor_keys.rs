@@ -1,4 +1,4 @@
-//! Encrypts the position that a cursor contains.
+//! Encrypts the cursors of paged lists with a key for each council. A cursor can contain a child's name, and proxies log URLs.
 
 use std::collections::HashMap;
 use std::sync::{Arc, Mutex, OnceLock, PoisonError};
@@ -21,7 +21,7 @@ pub struct CursorKey(RandomizedNonceKey);
 #[derive(Debug, Default)]
 pub struct CursorKeys {
     stored: Mutex<HashMap<CouncilCode, (Arc<CursorKey>, Instant)>>,
-    /// The key for councils whose key cannot be stored at the moment. Its cursors end with this process.
+    /// A key in memory, for use while the database cannot store a new one. Its cursors are valid only in this process.
     temporary: OnceLock<Arc<CursorKey>>,
 }
 
@@ -59,7 +59,7 @@ impl CursorKey {
     }
 }
 
-/// The key of a council. The first list of a council creates it.
+/// The cursor key of a council. It is created when the council's first list is requested.
 pub async fn cursor_key(
     services: &Services,
     council: &CouncilCode,
@@ -73,7 +73,7 @@ pub async fn cursor_key(
     let stored = match services.store.read::<_, StoreError, _>(get).await? {
         Some(stored) => stored,
         None => match create(services, council.clone()).await {
-            // A standby and a full disk still answer reads.
+            // A standby database, or one on a full disk, cannot store a key but must still serve lists.
             Err(StoreError::Unavailable(_) | StoreError::Busy(_)) => return temporary(services),
             created => created?,
         },

@@ -1,4 +1,5 @@
-//! Private files and folders of the service. Those that root creates get the owner of their folder, so that the service starts.
+//! Creates the server's private files and folders. If root creates them, they get the owner of their parent folder, so that the
+//! server's user can open them.
 
 use std::io;
 use std::path::Path;

@@ -25,7 +25,7 @@ pub enum ServiceError {
     /// The current state does not allow the request; names the member that is in conflict, and the reason.
     #[error("{}", .0.message)]
     ConflictAt(Fault),
-    /// Other records depend on this one; includes an entry for each.
+    /// Other records depend on this one; includes a fault for each of them.
     #[error("{} later changes depend on it", .0.len())]
     BuiltOn(Vec<Fault>),
     #[error("{} errors in the request", .0.len())]

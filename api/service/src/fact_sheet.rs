@@ -62,7 +62,7 @@ impl FactSheet {
     /// Adds facts from stored JSON. Facts that the dictionary does not accept are left out: they were validated when they were
     /// stored.
     pub fn read(&mut self, members: &Map<String, Value>, dictionary: &Dictionary) -> &mut Self {
-        // Reading an unknown name searches for the one that was meant, which takes longer than everything else.
+        // Unknown names are skipped first, because parsing one searches for similar names to suggest, which is slow.
         let known = members.iter().filter(|(name, _)| dictionary.by_wire_name(name).is_some());
         for (name, value) in known {
             let one = Map::from_iter([(name.clone(), value.clone())]);
@@ -117,7 +117,7 @@ pub fn read_accepted(
     (sheet.0, rejected)
 }
 
-/// Tells the reader of an answer that its rules lacked facts, because the council's dictionary does not accept their values.
+/// A finding which says that the rules lacked some facts, because the council's dictionary does not accept their values.
 pub fn not_accepted(
     policy: &Policy,
     capability: Capability,

@@ -1,4 +1,4 @@
-//! Failures that only the running server sees, for its alerts.
+//! Counts the failed requests and folder scans of the running server, from which it raises alerts for the operator.
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};

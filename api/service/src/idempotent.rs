@@ -1,4 +1,5 @@
-//! A creation that happens once for each idempotency key.
+//! Makes a request that creates a record safe to repeat: with the same `Idempotency-Key`, it returns the first response and
+//! creates nothing.
 
 use std::sync::Arc;
 
@@ -19,13 +20,14 @@ pub enum Creation<T> {
 }
 
 /// Builds the response to store for a created record.
-pub(crate) type Answering<T> = Arc<dyn Fn(&T) -> Result<FirstAnswer, ServiceError> + Send + Sync>;
+pub(crate) type BuildResponse<T> =
+    Arc<dyn Fn(&T) -> Result<FirstAnswer, ServiceError> + Send + Sync>;
 
 /// Ensures that a creation happens once: the idempotency key, and the response to store with it.
 ///
 /// A transaction may run again after a conflict with another one, so clones share the function that builds the response.
 pub struct Idempotent<T> {
-    pub(crate) keyed: Option<(Claim, CaseScope, Answering<T>)>,
+    pub(crate) keyed: Option<(Claim, CaseScope, BuildResponse<T>)>,
     /// The keys for a response that contains a secret.
     pub(crate) secrets: Option<Arc<SecretKeys>>,
 }
@@ -58,14 +60,14 @@ impl<T> Idempotent<T> {
         Self { secrets: Some(Arc::clone(keys)), ..self }
     }
 
-    /// The same for a large record, which the attempts of a transaction share.
+    /// Converts this for a record in an `Arc`, so that a repeated transaction does not copy a large record.
     #[must_use]
     pub fn shared(self) -> Idempotent<Arc<T>>
     where
         T: 'static,
     {
         let keyed = self.keyed.map(|(claim, scope, answer)| {
-            let answer: Answering<Arc<T>> = Arc::new(move |made| answer(made));
+            let answer: BuildResponse<Arc<T>> = Arc::new(move |made| answer(made));
             (claim, scope, answer)
         });
         Idempotent { keyed, secrets: self.secrets }
@@ -102,7 +104,7 @@ impl<T> Idempotent<T> {
         Ok(())
     }
 
-    /// The first response if a request that failed is a repetition, and else its error.
+    /// After a creation has failed: returns the stored response if the request repeats an earlier one, and otherwise the error.
     pub(crate) async fn replay_or(
         self,
         store: &Store,

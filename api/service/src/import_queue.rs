@@ -1,4 +1,5 @@
-//! The imports that this process works on.
+//! The state that request handlers share with the background worker for imports: its wake-up signal, and the imports that it is
+//! running.
 
 use std::collections::BTreeSet;
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -15,9 +16,10 @@ pub struct Queue {
     new: Notify,
     /// Imports that this process works on.
     held: Mutex<BTreeSet<(CouncilCode, ImportId)>>,
-    /// The process is about to stop, so it starts no other work. Otherwise it would claim the imports that it returns.
+    /// Set when the process is about to stop. The worker then starts nothing new, or it would claim again the imports that it has
+    /// just released.
     stopping: AtomicBool,
-    /// The log of the database may still contain files that were removed.
+    /// Whether SQLite's write-ahead log may still contain uploaded files that were deleted.
     has_traces: AtomicBool,
 }
 
@@ -43,7 +45,7 @@ impl Queue {
         self.has_traces.store(true, Ordering::Release);
     }
 
-    /// Whether traces were noted since the last call.
+    /// Whether the write-ahead log may contain deleted files. The flag is reset.
     pub fn take_traces(&self) -> bool {
         self.has_traces.swap(false, Ordering::AcqRel)
     }

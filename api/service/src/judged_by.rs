@@ -1,4 +1,4 @@
-//! The rules that assessed a record, stored with it.
+//! Identifies the edition and the plugin whose rules assessed a record. It is stored with the record.
 
 use serde::{Deserialize, Serialize};
 

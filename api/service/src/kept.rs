@@ -1,4 +1,5 @@
-//! The caches that other crates keep for each council. They are dropped when its rules are replaced or memory is needed.
+//! Holds the caches that the subject crates keep for each council. A council's caches are dropped when its rules are replaced or
+//! memory is short.
 
 use std::any::{Any, TypeId};
 use std::collections::HashMap;
@@ -12,10 +13,10 @@ pub type Lock<T> = tokio::sync::Mutex<T>;
 
 type Shared = Arc<dyn Any + Send + Sync>;
 
-/// One value of each type for each council. The types belong to the subjects, and each has its own lock, so no council waits
-/// for another.
+/// For each council, one cache of each type. The subject crates define the types, and each cache has its own lock, so no council
+/// waits for another.
 #[derive(Debug, Default)]
-pub struct Kept {
+pub struct CouncilCaches {
     councils: Mutex<HashMap<CouncilCode, Values>>,
 }
 
@@ -25,7 +26,7 @@ struct Values {
     by_type: HashMap<TypeId, Shared>,
 }
 
-impl Kept {
+impl CouncilCaches {
     /// The council's value of this type, which begins as the default.
     pub fn of<T: Default + Send + Sync + 'static>(&self, council: &CouncilCode) -> Arc<T> {
         let mut councils = self.councils();
@@ -36,13 +37,14 @@ impl Kept {
         Arc::clone(value).downcast().unwrap_or_default()
     }
 
-    /// Drops the values of the council that has been idle longest, unless it is the only one. A request keeps those that it uses.
+    /// Drops the caches of the council that has been idle longest, unless it is the only council. A running request keeps the
+    /// caches that it uses.
     pub fn drop_idlest(&self) -> Option<CouncilCode> {
         let mut councils = self.councils();
         let idlest = councils.iter().min_by_key(|(_, values)| values.used_at);
         let council = idlest.filter(|_| councils.len() > 1)?.0.clone();
         let values = councils.remove(&council);
-        // No request waits while the memory is freed.
+        // The lock is released first, so that no request waits while the memory is freed.
         drop(councils);
         drop(values);
         Some(council)
@@ -61,7 +63,7 @@ mod tests {
 
     #[test]
     fn councils_are_dropped_in_the_order_of_their_last_use() {
-        let kept = Kept::default();
+        let kept = CouncilCaches::default();
         let [north, east, west] =
             ["north", "east", "west"].map(|code| CouncilCode::new(code).expect("a code"));
         for council in [&north, &east, &west, &north] {

@@ -89,13 +89,14 @@ pub struct Services {
     pub last_success: Arc<LastSuccess>,
     pub cursor_keys: Arc<CursorKeys>,
     pub secrets: Arc<SecretKeys>,
-    /// What the subjects keep about each council, such as the findings on its children.
-    pub kept: Arc<kept::Kept>,
+    /// The caches of each council, such as the findings on its children.
+    pub kept: Arc<kept::CouncilCaches>,
     /// Bookings for which nothing is due today, kept until the records change.
     pub settled: Arc<Board<Vec<BookingId>>>,
-    /// Undecided bookings on past sittings for which nothing was due, so that the passing of time changes nothing.
+    /// Undecided bookings on past sittings for which nothing was due. Time alone cannot change that, so they are not checked
+    /// again in this version.
     pub settled_for_good: Arc<Mutex<BTreeSet<BookingVersion>>>,
-    /// Cases whose follow-ups agree with their records today, kept until the records change.
+    /// The cases whose tasks are up to date for today. An entry is dropped when the case's records change.
     pub followed_up: Arc<Board<()>>,
     pub imports: Arc<Queue>,
     /// Settings for the delivery of changes to other systems.
@@ -107,14 +108,15 @@ pub struct Services {
     pub checkpoints: Option<PathBuf>,
 }
 
-/// A version of a booking. It includes the time, because a failover can lose a version, whose number is then used again.
+/// Identifies a version of a booking. It includes the time of the change, because after a failover a version number can be used
+/// again.
 pub type BookingVersion = (BookingId, i64, DateTime<Utc>);
 
 /// The caller, the council and the caller's scope.
 #[derive(Debug, Clone)]
 pub struct Caller {
     pub council: CouncilCode,
-    /// The caller, for the audit trail.
+    /// The caller, for the audit log.
     pub actor: Actor,
     /// The cases that the caller can see. Every query is limited to them.
     pub scope: CaseScope,
@@ -153,7 +155,7 @@ impl Services {
         self.councils.get(caller.council.as_str()).ok_or(ServiceError::NotFound)
     }
 
-    /// Records a read of these cases outside a request. The router records those of a response.
+    /// Records a read of these cases by background work. For a request, the router records the reads.
     pub fn record_read(
         &self,
         caller: &Caller,
@@ -167,7 +169,7 @@ impl Services {
     }
 }
 
-/// The caller recorded in the audit trail for jobs.
+/// The caller recorded in the audit log for jobs.
 pub const JOBS_ACTOR: &str = permanence_core::tasks::SERVER;
 
 impl Caller {
@@ -192,7 +194,7 @@ impl Caller {
         Self { actor, operation, access: CallerAccess::unread(), ..Self::of_jobs(council) }
     }
 
-    /// Records a changed record in the audit trail, as part of the transaction of the change.
+    /// Records a changed record in the audit log, as part of the transaction of the change.
     pub fn record(
         &self,
         tx: &mut Tx,
@@ -232,9 +234,9 @@ impl Caller {
     }
 }
 
-/// A record whose changes are part of the audit trail.
+/// A record whose changes are part of the audit log.
 pub trait Audited: Serialize {
-    /// The record, as the audit trail refers to it.
+    /// The record, as the audit log refers to it.
     fn subject(&self) -> Subject;
 }
 

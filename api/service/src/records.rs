@@ -1,4 +1,4 @@
-//! The records of `core` with the server's ids, and their names in the audit trail.
+//! Type aliases for the records of `core` with the server's id types, and the name of each kind of record in the audit log.
 
 use permanence_core::ids::Ids;
 use permanence_core::{case, panel};

@@ -1,4 +1,4 @@
-//! The cases in a response that is stored under an idempotency key. A replay needs today's access to all of them.
+//! Checks that a caller may still see the cases in a response that was stored under an idempotency key, before it is sent again.
 
 use std::collections::BTreeSet;
 
@@ -10,10 +10,10 @@ use serde_json::Value;
 use crate::ServiceError;
 use crate::access::store::case_ids_within;
 
-/// Members whose content the client chooses.
+/// Members whose content the client chooses, and which are therefore not searched for case ids.
 const FREE: [&str; 3] = ["content", "details", "facts"];
 
-/// The case in the address of a response, and those that its body names.
+/// The cases that a stored response names in its `Location` or its body.
 pub fn cases_in(location: &str, body: &Value) -> BTreeSet<CaseId> {
     let in_address = location.split('/').skip_while(|segment| *segment != "cases").nth(1);
     let mut found = in_address.and_then(|id| id.parse().ok()).into_iter().collect();
@@ -33,7 +33,7 @@ fn collect(value: &Value, found: &mut BTreeSet<CaseId>) {
     }
 }
 
-/// The nil id, which the erasure of a person has, is not a case.
+/// The case of a record. The nil UUID, which the erasure of a person has as its case id, is ignored.
 pub fn case_of(record: &Value) -> Option<CaseId> {
     record.get("caseId")?.as_str()?.parse().ok().filter(|id: &CaseId| !id.as_uuid().is_nil())
 }

@@ -24,7 +24,7 @@ pub fn is_sealed(stored: &str) -> bool {
     stored.starts_with(SEALED)
 }
 
-/// Names the response that is stored under an idempotency key.
+/// Identifies the response that is stored under an idempotency key, as the `record` for which its secret is encrypted.
 #[must_use]
 pub fn response_record(council: &str, caller: &str, operation: &str, key: &str) -> String {
     format!("response\n{council}\n{caller}\n{operation}\n{key}")
@@ -62,7 +62,7 @@ impl SecretKeys {
         self.0.is_empty()
     }
 
-    /// The form in which a secret of this record is stored.
+    /// Encrypts a secret for storing in this record. Without keys it is returned unchanged.
     pub fn seal(&self, record: &str, secret: &str) -> Result<String, StoreError> {
         let Some(key) = self.0.first() else { return Ok(secret.to_owned()) };
         let sealed = key.seal(record, secret.as_bytes().to_vec());
@@ -70,7 +70,7 @@ impl SecretKeys {
         Ok(format!("{SEALED}{}", hex::encode(sealed)))
     }
 
-    /// The secret that is stored in this form.
+    /// Decrypts a stored secret of this record.
     pub fn open(&self, record: &str, stored: &str) -> Result<String, StoreError> {
         match is_sealed(stored) {
             true => open_with(&self.0, record, stored).ok_or(StoreError::Corrupt(UNREADABLE)),
@@ -78,7 +78,7 @@ impl SecretKeys {
         }
     }
 
-    /// Whether this form is the one in which the secret would be stored now.
+    /// Whether a stored secret is encrypted with the current key, or is plain if there are no keys.
     #[must_use]
     pub fn is_current(&self, record: &str, stored: &str) -> bool {
         match self.0.get(..1) {

@@ -11,7 +11,8 @@ use permanence_store::{Conn, Limited, Moment, StoreError, on, written};
 
 use crate::fact_sheet::local_day;
 
-/// The hash of the last audit event of any sitting. Unlike its position, no other state of the database has it.
+/// A version of the council's calendar: the hash of the last audit event of any sitting. A position would not do, because a
+/// restored database can use it again.
 pub(crate) async fn calendar_version(
     conn: &mut Conn,
     council: &CouncilCode,

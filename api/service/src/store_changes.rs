@@ -16,9 +16,10 @@ use serde::Deserialize;
 use crate::audit::kinds::{self, Cache, SITTING};
 use crate::board::{Changed, Mark};
 
-/// Returns the state of the council's records, with the cases that changed after a position in the audit trail. Records of
-/// the council concern all cases, except those of the kinds that the cache ignores. A sitting concerns the children who are booked
-/// on it, unless its place in the calendar has changed.
+/// Returns the current state of the council's records, with the cases that changed after a position in the audit log.
+///
+/// A change to a record without a case affects all cases, unless this cache ignores its kind. A change to a sitting affects only
+/// the children who are booked on it, unless it changes the calendar.
 pub async fn changes_since(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -80,7 +81,7 @@ async fn changed_after(
     Ok(Changed::Cases(distinct(cases)))
 }
 
-/// All that the rules know about a sitting on which the child is not booked.
+/// The fields of a sitting that rules can read for a child who is not booked on it.
 #[derive(Deserialize, PartialEq, Eq)]
 #[serde(rename_all = "camelCase")]
 struct PlaceInCalendar {
@@ -100,7 +101,8 @@ impl PlaceInCalendar {
     }
 }
 
-/// The sittings that changed after a position. `None` if one is new, or may have had another place in the calendar since then.
+/// The sittings that changed after a position; `None` if the calendar may have changed too, because one of them is new, moved or
+/// cancelled.
 async fn sittings_in_place(
     conn: &mut Conn,
     council: &CouncilCode,

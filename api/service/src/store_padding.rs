@@ -1,4 +1,5 @@
-//! Finds the references and ids that earlier releases stored with their padding.
+//! SQL conditions that match a reference or an id whatever white space (*padding*) it has at its ends. Earlier releases stored
+//! such values without trimming them.
 
 use diesel::sql_types::Text;
 
@@ -7,7 +8,7 @@ diesel::define_sql_function! {
     fn trim(text: Text, characters: Text) -> Text;
 }
 
-/// The condition that a column has the value as it was sent, or as it is read with any padding.
+/// The condition that a column has the value exactly as it was sent, or the trimmed value with any padding.
 ///
 /// The ranges let both databases use the index of the column. In every collation white space sorts before `0`.
 #[macro_export]

@@ -24,8 +24,8 @@ pub fn current<T: Audited>(found: Option<T>, admits: &Admits) -> Result<T, Servi
     admits(record.subject().version).then_some(record).ok_or(ServiceError::Stale)
 }
 
-/// Work for a caller that has not begun. Records that are prepared before it take their time from `now`, so that they agree with
-/// their audit events.
+/// Starts reads and transactions for a caller. Use its `now` for records that are prepared before the transaction, so that they
+/// agree with their audit events.
 pub struct Work {
     pub(crate) store: Store,
     pub(crate) caller: Caller,
@@ -80,7 +80,7 @@ impl Work {
         store.list(async move |conn: &mut Conn| work(conn, &caller).await).await.map_err(E::into)
     }
 
-    /// Reads records for a response; `work` gets the caller's seal.
+    /// Reads records for a response. `work` receives the caller's [`Seal`], to leave out the sealed records.
     pub async fn shown<
         T: Send + 'static,
         E: From<StoreError> + Into<ServiceError> + Send + 'static,
@@ -109,7 +109,7 @@ impl Work {
         Ok(seal.page(found.await?, limit, key))
     }
 
-    /// What is sealed for the caller. If that is not known yet, it is read from the database.
+    /// The records that are sealed for the caller. They are loaded from the database if necessary.
     pub async fn seal(&self) -> Result<Seal, ServiceError> {
         let Caller { council, actor, access, .. } = &self.caller;
         if access.seal.is_known() {
@@ -161,7 +161,7 @@ impl<'a> Unit<'a> {
         Ok(record)
     }
 
-    /// Writes the audit event of a record that has a query of its own.
+    /// Writes the audit event for a record that was stored without [`Self::create`] or [`Self::update`].
     pub fn audit(
         &mut self,
         record: &impl Audited,

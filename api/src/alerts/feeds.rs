@@ -1,4 +1,5 @@
-//! The alerts about a council's data: sources that have stopped, the latest import, and teams that no manager can have.
+//! The operator's alerts about a council's data: a source has stopped delivering, the latest import has a problem, or cases have
+//! a team that no manager's token can name.
 
 use std::collections::BTreeSet;
 
@@ -15,10 +16,10 @@ use permanence_store::{Conn, Store, StoreError};
 
 use super::{Alert, local};
 
-/// The days after its last day at which a nightly source is late, and other files are.
+/// After how many days without new data a source counts as late: first for nightly sources, then for other files.
 const NIGHTLY_DAYS: i64 = 2;
 const WEEKLY_DAYS: i64 = 9;
-/// A nightly source counts as replaced when another has gone on for so many days without it.
+/// A nightly source counts as replaced, and raises no alert, once another source has delivered for this many days without it.
 const REPLACED_DAYS: i64 = 30;
 const MAX_TEAMS: usize = 20;
 const IF_ENDED: &str = "If the council has stopped it on purpose, call endDataFeed.";
@@ -108,7 +109,8 @@ fn of_import(config: &Config, council: &CouncilCode, outcome: Outcome) -> Vec<Al
     alerts
 }
 
-/// An issuer without a table may have the cases' own names of teams in its tokens.
+/// The alert for teams of cases that no issuer's table of teams leads to. There is none if no issuer has such a table, because
+/// tokens may then name the teams as the cases do.
 async fn unknown_teams(
     config: &Config,
     store: &Store,

@@ -1,4 +1,5 @@
-//! The alerts that the files of this machine show: backups, the export, free space, and settings for tests.
+//! The operator's alerts that need only the configuration and this machine's files: backups, the export, free disk space, and
+//! settings that are meant for tests.
 
 use std::fs::{File, TryLockError};
 use std::path::{Path, PathBuf};
@@ -13,7 +14,7 @@ use permanence_store::clock::Clock;
 
 use super::{Alert, local};
 
-/// A night, and time for the backup itself.
+/// One day between nightly backups, and two hours for the backup itself.
 const MAX_BACKUP_AGE: TimeDelta = TimeDelta::hours(26);
 
 /// The variable with the share of a disk that must be free, and its default.
@@ -50,7 +51,7 @@ fn modified(file: &Path) -> Option<DateTime<Utc>> {
     file.symlink_metadata().and_then(|it| it.modified()).ok().map(DateTime::from)
 }
 
-/// Files have the real time, also if the server's clock is fixed.
+/// The age of a backup is measured in real time, even if the server's clock is fixed.
 fn backup(config: &Config) -> Option<Alert> {
     let last = config.last_backup();
     if let Some(at) = modified(&config.failed_backup_file()).filter(|at| Some(*at) > last) {
@@ -107,7 +108,7 @@ fn full_disks(config: &Config) -> Vec<Alert> {
     let least = min_free_percent().unwrap_or(MIN_FREE_PERCENT.1);
     let percent = |it: &Disk| it.free.saturating_mul(100).checked_div(it.total);
     let full = disks(config).into_iter().filter(|it| percent(it).is_some_and(|free| free < least));
-    // Folders on one disk show the same size.
+    // Folders on the same disk are recognised by their equal size.
     let alert = |disk: Disk| {
         let text = format!(
             "The disk of {} has only {}% free ({} MiB). Enlarge it, or delete files that are not the server's.",

@@ -41,7 +41,7 @@ pub(crate) async fn send(config: &Config, services: &Services) -> Result<(usize,
         to,
         labels: BTreeSet::new(),
     });
-    if alerts.iter().all(|it| mailed.labels.contains(&it.labels())) {
+    if alerts.iter().all(|it| mailed.labels.contains(&it.key())) {
         return Ok((alerts.len(), false));
     }
     let (count, host) = (counted(alerts.len(), "alert", "alerts"), &config.mail.front_end);
@@ -51,7 +51,7 @@ pub(crate) async fn send(config: &Config, services: &Services) -> Result<(usize,
     );
     let mut mailer = Mailer::new(&config.mail).map_err(|cause| cause.to_string())?;
     mailer.send_to_operator(&format!("Permanence server: {count}"), &text, services.now()).await?;
-    mailed.labels.extend(alerts.iter().map(Alert::labels));
+    mailed.labels.extend(alerts.iter().map(Alert::key));
     let note = || {
         data_files::prepare_file(&file(config))?;
         private::create_file(&file(config))?.write_all(&serde_json::to_vec(&mailed)?)

@@ -1,13 +1,13 @@
-//! One list of what is wrong with this installation, for `config check`, the operator's mail and the metrics.
+//! The operator's alerts: one list of what is wrong with this installation, for `config check`, the operator's mail and the
+//! metrics.
 //!
-//! Each alert says what to do, and names no child. Nothing stores the list: an alert ends when its cause does.
+//! Each alert says what to do, and names no child. The list is computed on demand, so an alert ends when its cause does.
 
 mod feeds;
 mod installation;
 pub(crate) mod mail;
 pub(crate) mod running;
 
-use std::collections::BTreeSet;
 use std::fmt;
 
 use chrono::{DateTime, Utc};
@@ -15,7 +15,8 @@ use futures_util::future::LocalBoxFuture;
 use permanence_core::CouncilCode;
 use permanence_core::calendar::london;
 use permanence_host::plugins::Councils;
-use permanence_http::app::State;
+use permanence_http::app::AppState;
+use permanence_http::metrics::Metrics;
 use permanence_service::config::Config;
 use permanence_store::Store;
 use permanence_store::clock::Clock;
@@ -40,10 +41,13 @@ impl Alert {
         Self { council: Some(council.clone()), ..self }
     }
 
-    /// The labels of its metric. They also say whether two alerts are about the same thing.
-    fn labels(&self) -> String {
-        let council = self.council.as_ref().map_or("", CouncilCode::as_str);
-        format!("code=\"{}\",council=\"{council}\"", self.code)
+    /// Two alerts with the same key are about the same problem. The operator's mail stores the keys in a file.
+    fn key(&self) -> String {
+        format!("code=\"{}\",council=\"{}\"", self.code, self.council_or_empty())
+    }
+
+    fn council_or_empty(&self) -> &str {
+        self.council.as_ref().map_or("", CouncilCode::as_str)
     }
 }
 
@@ -82,7 +86,7 @@ pub(crate) async fn of_councils(
     alerts
 }
 
-/// Joins the two lists. An export whose import failed needs no line of its own.
+/// Joins the two lists. A failed export is left out if the council also has a failed import, which explains it.
 pub(crate) fn joined(mut of_installation: Vec<Alert>, of_councils: Vec<Alert>) -> Vec<Alert> {
     let is_explained = |export: &Alert| {
         of_councils.iter().any(|it| it.code == "import_failed" && it.council == export.council)
@@ -95,25 +99,24 @@ async fn all(config: &Config, store: &Store, councils: &Councils, clock: Clock) 
     joined(of_installation(config), of_councils(config, store, councils, clock).await)
 }
 
-/// The alerts and the free space in the Prometheus text format.
-pub(crate) fn metrics(state: State) -> LocalBoxFuture<'static, String> {
+/// Adds the alerts and the free disk space to the response of `/metrics`.
+pub(crate) fn add_metrics<'a>(
+    metrics: &'a mut Metrics,
+    state: &'a AppState,
+) -> LocalBoxFuture<'a, ()> {
     Box::pin(async move {
         let councils = state.services.latest().councils;
         let alerts = all(&state.config, &state.store, &councils, state.clock).await;
-        let gauge = |name: &str, about: &str, values: Vec<(String, u64)>| {
-            let lines =
-                values.iter().map(|(labels, value)| format!("{name}{{{labels}}} {value}\n"));
-            format!("# HELP {name} {about}\n# TYPE {name} gauge\n{}", lines.collect::<String>())
-        };
-        let labels: BTreeSet<String> = alerts.iter().map(Alert::labels).collect();
+        let series = alerts.iter().map(|alert| {
+            ([("code", alert.code.clone()), ("council", alert.council_or_empty().to_owned())], 1)
+        });
+        metrics.add_labelled_gauge("permanence_alert", "An alert that is on the list", series);
         let disks = installation::disks(&state.config).into_iter();
-        let disks =
-            disks.map(|it| (format!("folder={:?}", it.folder.display().to_string()), it.free));
-        gauge(
-            "permanence_alert",
-            "An alert that is on the list.",
-            labels.into_iter().map(|it| (it, 1)).collect(),
-        ) + &gauge("permanence_disk_free_bytes", "The free space for a folder.", disks.collect())
+        metrics.add_labelled_gauge(
+            "permanence_disk_free_bytes",
+            "The free space for a folder",
+            disks.map(|disk| ([("folder", disk.folder.display().to_string())], disk.free)),
+        );
     })
 }
 

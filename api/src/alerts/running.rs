@@ -1,4 +1,5 @@
-//! The alerts that only the running server can judge. It keeps them in a file, so that commands show the same list.
+//! The operator's alerts that only the running server can detect, such as failed requests and stalled jobs. The server writes
+//! them to a file, so that commands show the same list.
 
 use std::collections::HashMap;
 use std::io::Write as _;
@@ -15,13 +16,13 @@ use permanence_store::clock::Clock;
 use super::{Alert, local};
 
 const LOOK_EVERY: Duration = Duration::from_secs(1);
-/// The time for which a failure may pass by itself.
+/// How long a failure must last before it becomes an alert.
 const GRACE: TimeDelta = TimeDelta::minutes(10);
 /// The time for which failed requests stay on the list.
 const REMEMBERED: TimeDelta = TimeDelta::days(1);
-/// Requests count as refused for a while if that goes on for this long, without a longer pause than the second.
+/// Responses with the status 503 become an alert if they go on for the first duration, with no pause longer than the second.
 const REFUSING: (TimeDelta, TimeDelta) = (TimeDelta::minutes(5), TimeDelta::minutes(1));
-/// A large database is rebuilt in the night after a redaction.
+/// How long the traces of a redaction may remain before that is an alert. A large database is rebuilt in the following night.
 const OVERWRITE_WITHIN: TimeDelta = TimeDelta::hours(26);
 
 const READ_LOG: &str = "Read the cause with `journalctl -u permanence`.";
@@ -34,7 +35,7 @@ pub(super) fn read(config: &Config) -> Vec<Alert> {
     read_file(&file(config))
 }
 
-/// There is no file while nothing is wrong. One that cannot be read must not count as an empty list.
+/// A missing file means that there are no alerts. A file that cannot be read is itself an alert.
 fn read_file(file: &Path) -> Vec<Alert> {
     match fs::read(file).and_then(|text| Ok(serde_json::from_slice(&text)?)) {
         Ok(alerts) => alerts,
@@ -80,7 +81,7 @@ pub(crate) async fn watch_forever(config: Config, services: Services) {
     }
 }
 
-/// Responses with one status: their number, and the times of the first and the last of the latest run of them.
+/// The number of responses with one status, and the first and last time of their latest unbroken series.
 #[derive(Debug, Default)]
 struct Responses {
     count: u64,
@@ -104,7 +105,7 @@ struct Watch {
     internal: Responses,
     unavailable: Responses,
     refused_at: Option<DateTime<Utc>>,
-    /// Since when each alert that must last has held.
+    /// When each current failure was first seen, by the text of its alert.
     since: HashMap<String, DateTime<Utc>>,
 }
 
@@ -133,7 +134,7 @@ impl Watch {
         alerts
     }
 
-    /// The failures that have lasted for their time without a break.
+    /// Filters the failures to those that have lasted without a break for the time that each names.
     fn lasting(&mut self, failures: Vec<(Alert, TimeDelta)>, now: DateTime<Utc>) -> Vec<Alert> {
         let before = std::mem::take(&mut self.since);
         let mut alerts = Vec::new();
@@ -169,7 +170,7 @@ impl Watch {
         .collect()
     }
 
-    /// Takes the numbers of responses with status 500 and 503 since the start.
+    /// The alerts about failed requests, from the total numbers of responses with the status 500 and 503.
     fn of_requests(&mut self, internal: u64, unavailable: u64, now: DateTime<Utc>) -> Vec<Alert> {
         self.internal.note(internal, now);
         self.unavailable.note(unavailable, now);
@@ -196,7 +197,7 @@ impl Watch {
         .collect()
     }
 
-    /// The failures that often pass by themselves, each with the time after which it is an alert.
+    /// The current failures that often end by themselves, each with the time after which it becomes an alert.
     fn passing(&self, services: &Services) -> Vec<(Alert, TimeDelta)> {
         let mut found = Vec::new();
         for council in services.councils.iter().filter(|it| !it.health().serving) {

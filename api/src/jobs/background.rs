@@ -1,4 +1,4 @@
-//! The work that a server does beside requests: moving reads to the audit trail, checkpoints, due work, webhooks, mail, alerts, imports, and watched folders.
+//! The work that a server does beside requests: moving reads to the audit log, checkpoints, due work, webhooks, mail, alerts, imports, and watched folders.
 
 use std::sync::Arc;
 use std::time::Duration;
@@ -20,16 +20,17 @@ use permanence_service::{Caller, LastSuccess, Services};
 use super::memory_limit::MemoryLimit;
 use crate::alerts;
 
-/// Interval at which recorded reads are moved to the audit trail.
+/// Interval at which recorded reads are moved to the audit log.
 const DRAIN_EVERY: Duration = Duration::from_secs(1);
 
-/// Time between the start and the first run of the due work. A server that is restarted often still does it.
+/// Time between the start and the first run of the due work. It is short, so that the work is done even on a server that is
+/// restarted often.
 const FIRST_JOBS_AFTER: Duration = Duration::from_secs(60);
 
 /// Interval at which the queue is checked for imports that another process did not finish.
 const LOOK_FOR_IMPORTS_EVERY: Duration = Duration::from_secs(3);
 
-/// Interval between two checkpoints of the audit trail, and after one that could not be written.
+/// Interval between two checkpoints of the audit log, and after one that could not be written.
 const CHECKPOINT_EVERY: Duration = Duration::from_secs(24 * 3600);
 const CHECKPOINT_AGAIN_AFTER: Duration = Duration::from_secs(3600);
 
@@ -73,7 +74,8 @@ pub(crate) fn start(config: &Config, services: &Services) -> std::io::Result<()>
     Ok(())
 }
 
-/// The work that requests leave behind: imports, and moving reads to the audit trail. It stops when the future is dropped.
+/// Runs only the background work that requests depend on: imports, and moving reads to the audit log. It stops when the future is
+/// dropped.
 pub(crate) fn finish_requests(
     services: &Services,
 ) -> std::io::Result<impl Future<Output = ()> + use<>> {
@@ -100,7 +102,8 @@ fn rebuild_hour() -> std::io::Result<u32> {
     hour.ok_or_else(|| std::io::Error::other(format!("{name} must be an hour from 0 to 23")))
 }
 
-/// Completes the redactions for which writers have to wait longer.
+/// In this hour of each day, rebuilds SQLite's tables to overwrite redacted data. In a large database that blocks writers for too
+/// long to be done at once.
 async fn rebuild_at(hour: u32, services: Services) {
     loop {
         if london::local(services.now()).hour() == hour {
@@ -137,7 +140,8 @@ async fn prepare_drift(services: &Services, council: &Arc<Council>) {
     }
 }
 
-/// Does the due work of each council at regular intervals. Several servers can do so at once: each task is claimed by one of them.
+/// Does the due work of each council at regular intervals. Several servers can do so at once, because each piece of work is
+/// claimed by one of them.
 async fn run_jobs(
     config: Config,
     services: Services,

@@ -1,10 +1,9 @@
-//! Scheduled jobs: notices that become due, removal of items from the list, overdue notices, and deletion of expired
+//! The scheduled jobs: they raise notices that become due, remove items from agendas, mark tasks as overdue, and delete expired
 //! idempotency keys.
 //!
-//! `permanence jobs run` performs everything that is due up to a date. It can run at any time and in several processes at once:
-//! each task is performed only once.
-//! The council's policy alone determines what is due and when. Requests do the due work of the records that they are about,
-//! so no answer depends on when the job ran. A notice stays open until it is sent.
+//! `permanence jobs run` does everything that is due up to a date. It can run at any time and in several processes at once, and
+//! nothing is done twice. The council's policy alone determines what is due and when. A request first does the due work of the
+//! records that it is about, so no response depends on when the jobs last ran.
 
 pub(crate) mod background;
 mod memory_limit;
@@ -39,9 +38,9 @@ pub struct Report {
     pub removals: usize,
     /// Items whose papers became due to be sent to the chair.
     pub papers_sent: usize,
-    /// Actions, letters, records and distributions marked as overdue.
+    /// Tasks, letters, records and distributions marked as overdue.
     pub overdue: usize,
-    /// Tasks left for the next run because of a concurrent change.
+    /// Pieces of work that were left for the next run because of a concurrent change.
     pub left: usize,
     /// Expired idempotency keys that were deleted.
     pub forgotten: usize,
@@ -73,7 +72,7 @@ pub(crate) async fn run_for(
     as_of: NaiveDate,
 ) -> Result<Report, ServiceError> {
     let context = services.context(Caller::of_jobs(council))?;
-    // No work is done on records that a restore may have brought back.
+    // The destruction log is applied first, so that no work is done on redacted records that a restore has brought back.
     let logged = match redactions::watch::tidy(services, council).await {
         Err(lost @ ServiceError::Conflict(_)) => return Err(lost),
         other => other,

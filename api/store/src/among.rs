@@ -37,7 +37,7 @@ impl<O: ValidGrouping<GB>, M, GB> ValidGrouping<GB> for Among<O, M> {
 
 impl<O: AppearsOnTable<QS>, M, QS> AppearsOnTable<QS> for Among<O, M> {}
 
-/// Cached by its text.
+/// The query has no static id, so diesel caches its prepared statement by the SQL text.
 impl<O, M> QueryId for Among<O, M> {
     type QueryId = ();
     const HAS_STATIC_QUERY_ID: bool = false;

@@ -27,7 +27,7 @@ macro_rules! columns {
                 columns
             }
 
-            /// A statement whose first values are the columns.
+            /// Binds the columns as the first parameters of a statement.
             fn bound_to<'a>(
                 self,
                 text: &str,
@@ -128,7 +128,7 @@ macro_rules! bulk_query {
     }};
 }
 
-/// An insert of one row into SQLite. Diesel's own takes longer to write its text than SQLite to run it.
+/// An insert of one row into SQLite. Diesel's own insert takes longer to build its SQL text than SQLite takes to run it.
 pub struct InsertRow<'a> {
     /// The text before the first value.
     pub start: &'a str,
@@ -146,14 +146,14 @@ impl QueryFragment<Sqlite> for InsertRow<'_> {
     }
 }
 
-/// Cached by its text.
+/// The query has no static id, so diesel caches its prepared statement by the SQL text.
 impl QueryId for InsertRow<'_> {
     type QueryId = ();
     const HAS_STATIC_QUERY_ID: bool = false;
 }
 
 pub fn insertion(table: &str, names: &[&str]) -> String {
-    // In `FROM`, PostgreSQL would first copy each array into a table.
+    // `UNNEST` goes in the select list, because in `FROM` PostgreSQL would first copy each array into a table.
     let arrays: Vec<String> = (1..=names.len()).map(|place| format!("UNNEST(${place})")).collect();
     format!("INSERT INTO {table} ({}) SELECT {}", names.join(", "), arrays.join(", "))
 }

@@ -1,4 +1,4 @@
-//! The text of an error with its causes, because the last one often says what is wrong.
+//! Formats an error with its chain of causes, because the last cause often says what is wrong.
 
 use std::error::Error;
 

@@ -11,7 +11,8 @@ pub enum Clock {
     System,
     /// A fixed time, for tests and demos.
     Fixed(DateTime<Utc>),
-    /// A time that its owner moves, in seconds since 1970, for stories.
+    /// A time that can be moved forward while the server runs, in seconds since 1970. Stories use it to simulate the passing of
+    /// days.
     Moved(&'static AtomicI64),
 }
 

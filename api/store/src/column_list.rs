@@ -1,4 +1,4 @@
-//! The columns of a record in a query, as one text.
+//! Caches the SQL text of a record's list of columns, so that diesel does not build it for every query.
 
 use std::marker::PhantomData;
 
@@ -10,7 +10,7 @@ use diesel::{AppearsOnTable, Expression, QueryResult, SelectableExpression};
 
 use crate::postgres::runner::text_of;
 
-/// A tuple of columns with its text, which is written once. Otherwise diesel visits each column several times for each call.
+/// A tuple of columns with its SQL text, which is built once. Otherwise diesel visits each column several times for each query.
 ///
 /// The tuple must have no parameters. Both databases accept PostgreSQL's quotation marks.
 #[derive(Debug, Clone, Copy)]

@@ -1,4 +1,4 @@
-//! How the fields of records are kept in columns.
+//! Conversions between the Rust types of a record's fields and the SQL types of its columns. [`row!`](crate::row!) uses them.
 
 use chrono::{DateTime, NaiveDate, NaiveTime, Utc};
 use diesel::dsl::SqlTypeOf;

@@ -10,8 +10,8 @@ use super::postgres::turns::Turns;
 use super::sqlite::SqliteConn;
 use crate::StoreError;
 use crate::audit::chain::append_recorded_in_txn;
-use crate::audit::rows::Recorded;
-use crate::idempotency::Answered;
+use crate::audit::rows::PendingEvents;
+use crate::idempotency::KeyWithResponse;
 
 pub enum Conn {
     /// PostgreSQL: shared, so that queries of several callers can be pipelined.
@@ -26,10 +26,10 @@ pub enum Conn {
 pub struct Tx {
     pub(crate) conn: Conn,
     /// Audit events of the transaction.
-    pub(crate) recorded: Vec<Recorded>,
+    pub(crate) recorded: Vec<PendingEvents>,
     /// The idempotency key, which is written with the events.
-    pub(crate) key: Option<Box<Answered>>,
-    /// Only on PostgreSQL.
+    pub(crate) key: Option<Box<KeyWithResponse>>,
+    /// The transaction's place in this process's queues for the audit chains; `None` on SQLite.
     pub(crate) turns: Option<Turns>,
 }
 
@@ -48,7 +48,8 @@ impl Tx {
         let Conn::Pg(shared) = &self.conn else {
             return Ok((Box::pin(first(self)).await?, Box::pin(second(self)).await?));
         };
-        // The driver keeps the order also if it has to prepare a statement first, because it locks its cache meanwhile.
+        // The statements stay in order even if one has to be prepared first, because the driver locks its statement cache
+        // meanwhile.
         let mut same = Self::new(Conn::Pg(Arc::clone(shared)));
         try_join(Box::pin(first(&mut same)), Box::pin(second(self))).await
     }
@@ -112,7 +113,7 @@ macro_rules! load {
 }
 
 impl Conn {
-    /// The connection; also available through [`Tx`].
+    /// Returns the connection itself, so that macros can match on a `Conn` and a [`Tx`] alike.
     #[must_use]
     pub fn either(&mut self) -> &mut Self {
         self

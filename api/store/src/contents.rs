@@ -45,7 +45,7 @@ async fn find(conn: &mut Conn) -> Result<bool, StoreError> {
     Ok(!found.is_empty())
 }
 
-/// The head of each council's audit trail in an SQLite file of any format.
+/// The head of each council's audit log in an SQLite file of any format.
 pub async fn heads(file: &Path) -> Result<Vec<(String, AuditHead)>, StoreError> {
     if !file.exists() {
         return Ok(Vec::new());

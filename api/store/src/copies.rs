@@ -9,19 +9,23 @@ use std::path::{Path, PathBuf};
 use diesel::connection::SimpleConnection as _;
 use diesel::sql_types::Text;
 use diesel::{Connection as _, RunQueryDsl as _, SqliteConnection};
+use percent_encoding::{AsciiSet, utf8_percent_encode};
 use permanence_os::files;
 
 use super::migrations::folder_of;
 use super::sqlite::{self, RESTORED, SqliteConn};
 use super::{StoreError, private};
 
-/// A file or folder in which a copy is prepared. It is removed with this value, unless it has got its final name by then.
+/// The characters of a path that have a meaning in SQLite's `file:` URIs.
+const SPECIAL_IN_URI: &AsciiSet = &AsciiSet::EMPTY.add(b'%').add(b'?').add(b'#');
+
+/// A file or folder in which a copy is prepared. It is deleted when this value is dropped, unless it has been renamed by then.
 pub struct Unfinished(pub PathBuf);
 
 impl Drop for Unfinished {
     fn drop(&mut self) {
         let path = &self.0;
-        // The command already fails with the first error, and its next run replaces what is left.
+        // A failure to delete is ignored: the command already reports an earlier error, and its next run replaces what is left.
         drop(if path.is_dir() { std::fs::remove_dir_all(path) } else { remove_file(path) });
     }
 }
@@ -29,7 +33,7 @@ impl Drop for Unfinished {
 /// Writes the state of the database at this moment to a new file. Neither readers nor writers wait.
 pub fn copy(database: &Path, to: &Path) -> Result<(), StoreError> {
     let mut conn = open(database)?;
-    // SQLite accepts an empty file, which keeps its mode.
+    // The file is created first, so that it is private. SQLite accepts an empty file and keeps its mode.
     private::file().write(true).create_new(true).open(to)?;
     let query = diesel::sql_query("VACUUM INTO ?");
     query.bind::<Text, _>(text(to)?).execute(&mut *conn)?;
@@ -47,11 +51,8 @@ pub fn check(copy: &Path) -> Result<(), StoreError> {
         #[diesel(sql_type = Text)]
         integrity_check: String,
     }
-    // Without changing the copy, which can be on a read-only disk.
-    let address = format!(
-        "file:{}?immutable=1",
-        text(copy)?.replace('%', "%25").replace('?', "%3f").replace('#', "%23")
-    );
+    // `immutable` opens the copy without writing to it, because it can be on a read-only disk.
+    let address = format!("file:{}?immutable=1", utf8_percent_encode(text(copy)?, SPECIAL_IN_URI));
     let mut conn = SqliteConnection::establish(&address).map_err(StoreError::unavailable)?;
     let result: Check = diesel::sql_query("PRAGMA integrity_check(1)").get_result(&mut conn)?;
     match result.integrity_check.as_str() {
@@ -69,7 +70,7 @@ pub fn check(copy: &Path) -> Result<(), StoreError> {
 pub fn put_back(copy: &Path, database: &Path, aside: &Path) -> Result<Option<PathBuf>, StoreError> {
     let fresh = beside(database, ".restoring");
     let _unfinished = ["", "-wal", "-shm", "-journal"].map(|end| Unfinished(beside(&fresh, end)));
-    // One that a killed command has left would keep its mode.
+    // A file that a killed command has left is deleted first, because it would keep its old mode.
     drop(Unfinished(fresh.clone()));
     std::io::copy(&mut File::open(copy)?, &mut private::create_file(&fresh)?)?;
     finish(&fresh)?;
@@ -96,7 +97,7 @@ pub fn put_back(copy: &Path, database: &Path, aside: &Path) -> Result<Option<Pat
 
 /// The file that a path leads to, through symbolic links. It need not exist.
 pub fn target(path: &Path) -> PathBuf {
-    // As many as Linux follows.
+    // The maximum number of symbolic links that Linux follows.
     const MAX_LINKS: usize = 40;
     let follow = |link: &PathBuf| Some(link.parent()?.join(link.read_link().ok()?));
     let chain = std::iter::successors(Some(path.to_owned()), follow);

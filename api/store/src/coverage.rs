@@ -24,7 +24,7 @@ pub fn is_not_undone() -> _ {
 
 diesel::infix_operator!(Member, " -> ", Nullable<JsonDoc>);
 
-/// The coverage in the result of an import, which is a tenth of its size.
+/// Selects only the coverage from an import's stored result, which is ten times as large.
 #[must_use]
 pub fn stored_coverage() -> (Member<imports::result, diesel::dsl::AsExprOf<&'static str, Text>>,) {
     (Member::new(imports::result, "coverage".into_sql::<Text>()),)

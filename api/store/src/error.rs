@@ -47,7 +47,7 @@ impl StoreError {
         Self::Document(Arc::new(serde::de::Error::custom(format!("{table} {key:?}: {cause}"))))
     }
 
-    /// Names the file or folder of a file system error.
+    /// Adds the path of the file or folder to a file system error.
     #[must_use]
     pub fn in_path(self, path: &std::path::Path) -> Self {
         let Self::Io(cause) = self else { return self };
@@ -74,11 +74,12 @@ impl StoreError {
 
 impl From<serde_json::Error> for StoreError {
     fn from(fault: serde_json::Error) -> Self {
-        // serde quotes the value that it found, which may be about a child, and this error is logged.
-        let said = fault.to_string();
-        let without_value = match said.rsplit_once(", expected ") {
+        // serde's message quotes the value that it found. That may be a child's data, and this error is logged, so the value is
+        // removed.
+        let message = fault.to_string();
+        let without_value = match message.rsplit_once(", expected ") {
             Some((_, wanted)) => format!("expected {wanted}"),
-            None if !fault.is_data() || said.starts_with("missing field") => said,
+            None if !fault.is_data() || message.starts_with("missing field") => message,
             None => "a value is invalid".to_owned(),
         };
         Self::Document(Arc::new(serde::de::Error::custom(without_value)))

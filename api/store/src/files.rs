@@ -1,7 +1,8 @@
-//! Removes the content of files from table `file_chunks`.
+//! Removes the content of uploaded files from the table `file_chunks`.
 //!
-//! When SQLite deletes a row, it can move the rows beside it and leave copies of them. Only a rebuild of all papers would remove
-//! those. So a row is emptied instead, which overwrites its content, frees the pages of it and moves no other row.
+//! When SQLite deletes a row, it can move neighbouring rows and leave stale copies of them, which only a rebuild of the whole
+//! table would remove. So a row is emptied instead of deleted: that overwrites its content and frees its pages without moving
+//! other rows.
 
 use diesel::dsl::sql;
 use diesel::sql_types::{BigInt, Text};

@@ -1,6 +1,7 @@
-//! The day of a council's first import of children, from which a child who is only in files is checked.
+//! Stores a council's *first day*: the day of its first import of children. For a child who is known only from imported files,
+//! checks begin on that day.
 //!
-//! Table `first_days`. A database that had imported children before it had this table has the day of that migration.
+//! Table `first_days`. If a database had imported children before this table existed, its first day is that of the migration.
 
 use chrono::NaiveDate;
 use diesel::{ExpressionMethods as _, OptionalExtension as _, QueryDsl as _};
@@ -34,7 +35,7 @@ pub async fn first_day_create_in_txn(
     Ok(())
 }
 
-/// Removes the day if this import gave it.
+/// Removes the first day if this import set it.
 pub async fn first_day_undo_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,

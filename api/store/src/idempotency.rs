@@ -48,13 +48,13 @@ pub enum Claimed {
 }
 
 /// A key with its response.
-pub(crate) struct Answered {
+pub(crate) struct KeyWithResponse {
     claim: Claim,
     answer: FirstAnswer,
     at: DateTime<Utc>,
 }
 
-impl Answered {
+impl KeyWithResponse {
     pub(crate) async fn keep_in_txn(&self, tx: &mut Tx) -> Result<(), StoreError> {
         let is_new = idempotency_keep_in_txn(tx, &self.claim, &self.answer, self.at).await?;
         is_new
@@ -65,7 +65,7 @@ impl Answered {
 
 /// Stores a key with its response when the transaction ends. That fails with [`StoreError::Busy`] if another request has the key.
 pub fn idempotency_keep_at_end(tx: &mut Tx, claim: Claim, answer: FirstAnswer, at: DateTime<Utc>) {
-    tx.key = Some(Box::new(Answered { claim, answer, at }));
+    tx.key = Some(Box::new(KeyWithResponse { claim, answer, at }));
 }
 
 /// Stores a key with its response, in place of an expired one. Returns false if another request has it.
@@ -99,7 +99,7 @@ pub async fn idempotency_keep_in_txn(
     }
     let stored = dsl::idempotency_keys.find(primary_key(claim));
     on!(tx, execute(diesel::delete(stored.filter(dsl::expires_at.le(Moment::new(now))))))?;
-    // Also if nothing was deleted: another transaction may have removed the expired key.
+    // The insert is tried even if nothing was deleted, because another transaction may have removed the expired key.
     Ok(on!(tx, execute(written!(insert)))? == 1)
 }
 
@@ -116,7 +116,8 @@ pub async fn idempotency_get(
     let columns = (dsl::request_hash, dsl::status, dsl::body, dsl::location, dsl::etag);
     let first: Option<First> = on!(conn, get_result(row.select(columns))).optional()?;
     let Some((request_hash, status, body, location, etag)) = first else { return Ok(Claimed::New) };
-    // A claim has the digest of the body as it was sent, and can have another of its content. Either identifies the request.
+    // `request_hash` has the digest of the body as it was sent, optionally followed by a digest of its normalised JSON. A match
+    // of either means the same request.
     let mut digests = request_hash.chunks(32).zip(claim.request_hash.chunks(32));
     if request_hash != claim.request_hash && !digests.any(|(first, now)| first == now) {
         return Ok(Claimed::Reused);

@@ -140,9 +140,9 @@ kinds! {
     /// An address that receives each change.
     WebhookKind, WebhookId;
     WebhookDeliveryKind, WebhookDeliveryId;
-    /// A server, while it works for a webhook.
+    /// A server process, while it delivers the events of a webhook.
     ServerKind, ServerId;
-    /// A calendar with an address of its own.
+    /// A calendar feed, which has its own URL.
     CalendarFeedKind, CalendarFeedId;
     AuditEventKind, AuditEventId;
     /// A request to remove data.

@@ -5,7 +5,8 @@ use permanence_core::CouncilCode;
 
 use crate::{StoreError, Tx};
 
-/// A record that can be inserted. `R` is its [`Row`](crate::Row), through which a subject may implement this for a type of `core`.
+/// A record that can be inserted. The parameter `R` is its [`Row`](crate::Row) type; it lets a subject crate implement this trait
+/// for a type of `core` despite the orphan rule.
 pub trait Create<R> {
     fn create(
         &self,

@@ -119,7 +119,7 @@ impl Store {
         Ok(Self { backend: Backend::Sqlite(Arc::new(SqlitePool::open(path, true)?)) })
     }
 
-    /// Whether it is [`Store::temporary`], so that long work delays no other user.
+    /// Whether this store was opened with [`Store::temporary`], so that long work delays no other user.
     #[must_use]
     pub fn is_temporary(&self) -> bool {
         matches!(&self.backend, Backend::Sqlite(pool) if pool.is_temporary)
@@ -174,10 +174,11 @@ impl Store {
         }
     }
 
-    /// Empties SQLite's log, and first rebuilds its tables of records if they have at most this many bytes. Writers wait meanwhile.
+    /// Overwrites the traces of deleted data in SQLite's files: rebuilds the tables of records, and then empties the write-ahead
+    /// log. Writers wait meanwhile.
     ///
-    /// Returns whether no trace of deleted data is left in the files: not if they are larger, or a long read holds the log.
-    /// PostgreSQL reuses the space by itself, so there is nothing to do.
+    /// Returns false if traces may remain, because the tables have more than `rebuild_up_to` bytes or a long read holds the log.
+    /// On PostgreSQL it does nothing, because the server reuses the space by itself.
     ///
     /// # Errors
     ///

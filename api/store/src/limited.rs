@@ -1,4 +1,4 @@
-//! A limit with which PostgreSQL keeps the plan of a statement.
+//! A `LIMIT` clause that lets PostgreSQL reuse the plan of a prepared statement.
 
 use diesel::QueryResult;
 use diesel::pg::Pg;
@@ -6,10 +6,10 @@ use diesel::query_builder::{AstPass, Query, QueryFragment, QueryId};
 use diesel::sql_types::BigInt;
 use diesel::sqlite::Sqlite;
 
-/// The first rows of a query that has no limit of its own.
+/// Limits a query that has no `LIMIT` of its own.
 ///
-/// If a limit is a parameter, PostgreSQL expects a tenth of the table, and so plans the statement each time. The text therefore has
-/// a limit too. It is rounded up, so that a connection keeps few texts.
+/// If the limit is only a parameter, PostgreSQL expects a tenth of the table, and so plans the statement anew each time. The SQL
+/// text therefore also has a literal limit. That is rounded up, so that a connection has only a few different statements to keep.
 #[derive(Debug, Clone, Copy)]
 pub struct Limited<Q>(pub Q, pub i64);
 
@@ -36,7 +36,7 @@ impl<Q: QueryFragment<Sqlite>> QueryFragment<Sqlite> for Limited<Q> {
     }
 }
 
-/// Cached by its text.
+/// The query has no static id, so diesel caches its prepared statement by the SQL text.
 impl<Q> QueryId for Limited<Q> {
     type QueryId = ();
     const HAS_STATIC_QUERY_ID: bool = false;

@@ -38,7 +38,8 @@ impl Location {
         }
     }
 
-    /// What to tell an operator if there is no database here. An empty one would serve restricted children again, so that comes last.
+    /// The message for an operator if there is no database at this location. It suggests creating a new one last, because a new
+    /// database would not know which children are restricted.
     #[must_use]
     pub fn missing(&self) -> String {
         let place = match self {

@@ -29,7 +29,7 @@ const SQLITE: EmbeddedMigrations = embed_migrations!("../../migrations/sqlite");
 
 /// Marks an SQLite file that has no traces of data that was deleted without being overwritten. Copies keep the mark.
 pub(crate) const CLEAN: &str = "PRAGMA application_id = 1346720333";
-/// Finds it.
+/// Tests for the mark that [`CLEAN`] sets.
 pub(crate) const IS_CLEAN: &str = "(SELECT application_id = 1346720333 FROM pragma_application_id)";
 
 mod applied_versions {
@@ -230,10 +230,10 @@ pub fn known_names() -> Result<(Vec<String>, Vec<String>), StoreError> {
     ))
 }
 
-/// Waits until no other process migrates a database in this folder.
+/// Locks a folder, so that only one process at a time migrates a database in it.
 ///
-/// SQLite does not wait for a process that creates the same file, so its own locks are not enough.
-/// Some network file systems cannot lock a folder. Then the transaction of the migrations has to do.
+/// SQLite's own locks are not enough, because they do not cover the creation of the file. If a network file system cannot lock a
+/// folder, this returns `None`, and only the transaction protects the migrations.
 fn alone_in(folder: &Path) -> Option<File> {
     let folder = File::open(folder).ok()?;
     folder.lock().ok()?;
@@ -247,7 +247,7 @@ fn on_postgres<T: Send, E: From<StoreError> + From<diesel::result::Error> + Send
     url: String,
     work: impl FnOnce(&mut Migrating) -> Result<T, E> + Send,
 ) -> Result<T, E> {
-    // Any number that no other program uses in this database.
+    // The key of the advisory lock is an arbitrary number that no other program is likely to use.
     const ALONE: &str = "SELECT pg_advisory_xact_lock(7305512911037204000)";
     std::thread::scope(|scope| {
         let thread = scope.spawn(move || {

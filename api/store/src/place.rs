@@ -1,4 +1,4 @@
-//! Tells a database from its copies by where it is.
+//! Computes digests of where a database is located. The destruction log uses them to tell a database from its copies.
 
 use std::path::Path;
 use std::time::UNIX_EPOCH;
@@ -16,8 +16,8 @@ const SERVER_AND_NAME: &str =
 const OBJECT_IDS: &str = "concat_ws(' ', (SELECT oid FROM pg_database WHERE datname = current_database()), '__continuity'::regclass::oid)";
 
 impl Store {
-    /// Two digests: one that also a restore to the same name keeps, and one that only a restart keeps. An exact clone of the
-    /// machine has both.
+    /// Returns two digests. The *address* stays the same if a backup is restored under the same name; the *place* changes then,
+    /// and only survives a restart. An exact clone of the machine has the same two.
     pub async fn address_and_place(&self) -> Result<(String, String), StoreError> {
         let (address, object): (String, String) = match &self.backend {
             Backend::Pg(_) => {
@@ -51,7 +51,8 @@ pub fn address_of(file: &Path) -> std::io::Result<String> {
 }
 
 impl Location {
-    /// A digest of the path, or of the server and the name without the user and the options. A restore keeps it.
+    /// A digest of the file's path, or of the PostgreSQL server and database name without the user and the options. A restore
+    /// does not change it.
     pub fn digest(&self) -> std::io::Result<String> {
         Ok(match self {
             Self::Sqlite(path) => digest(&std::path::absolute(path)?.to_string_lossy()),

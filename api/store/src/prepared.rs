@@ -28,7 +28,7 @@ impl<Q: QueryFragment<DB>, DB: Backend> QueryFragment<DB> for Prepared<Q> {
     }
 }
 
-/// Cached by its text.
+/// The query has no static id, so diesel caches its prepared statement by the SQL text.
 impl<Q> QueryId for Prepared<Q> {
     type QueryId = ();
     const HAS_STATIC_QUERY_ID: bool = false;
@@ -40,9 +40,10 @@ impl<Q: Query> Query for Prepared<Q> {
 
 impl<Q> diesel::query_dsl::RunQueryDslSupport for Prepared<Q> {}
 
-/// Like [`Prepared`], and the text for PostgreSQL is also written only once. It must be the same for every call from this place.
+/// Like [`Prepared`], and the SQL text for PostgreSQL is also built only once. So the text must be the same for every call at
+/// this place in the code.
 ///
-/// If the query uses [`among!`](crate::among!), its text depends on the list, so name that: `written!(query, among ids)`.
+/// If the query uses [`among!`](crate::among!), its text depends on the list, so name that list: `written!(query, among ids)`.
 #[macro_export]
 macro_rules! written {
     ($query:expr $(, among $list:expr)?) => {{
@@ -51,7 +52,7 @@ macro_rules! written {
     }};
 }
 
-/// The texts of a statement: for a list of one value, and otherwise. They are constants, which are worked out at their first use.
+/// The two SQL texts of a statement: for a list with one value, and for any other list. Each is built at its first use.
 #[derive(Debug, Default)]
 pub struct Texts([OnceLock<String>; 2]);
 
@@ -67,7 +68,8 @@ impl Texts {
     }
 }
 
-/// A query with its text for PostgreSQL. Otherwise diesel writes the text for each call, even if the statement is prepared.
+/// A query with its cached SQL text for PostgreSQL. Otherwise diesel builds the text for each call, even if the statement is
+/// prepared.
 #[derive(Debug)]
 pub struct Written<'a, Q>(&'a OnceLock<String>, Q);
 
@@ -102,7 +104,7 @@ impl<Q: QueryFragment<Sqlite>> QueryFragment<Sqlite> for Written<'_, Q> {
     }
 }
 
-/// Cached by its text.
+/// The query has no static id, so diesel caches its prepared statement by the SQL text.
 impl<Q> QueryId for Written<'_, Q> {
     type QueryId = ();
     const HAS_STATIC_QUERY_ID: bool = false;

@@ -2,7 +2,8 @@
 
 use crate::ids::CaseId;
 
-/// The cases that a caller may see; every list and look-up starts from it. The members add up, without the hidden cases.
+/// The cases that a caller may see; every list and look-up is limited to them. A case is in scope if any field includes it and it
+/// is not in `hidden`.
 #[derive(Debug, Clone, PartialEq, Eq, Default)]
 pub struct CaseScope {
     pub all: bool,
@@ -19,7 +20,7 @@ impl CaseScope {
         Self { all: true, ..Self::default() }
     }
 
-    /// Whether no case of the council is outside it.
+    /// Whether every case of the council is in scope.
     #[must_use]
     pub fn is_whole_council(&self) -> bool {
         self.all && self.hidden.is_empty()

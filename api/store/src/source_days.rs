@@ -1,4 +1,4 @@
-//! The last day of each source of a council's care records.
+//! Finds the last day that each source of a council's care records covers: imported files, and each system that syncs.
 
 use chrono::NaiveDate;
 use diesel::{ExpressionMethods as _, QueryDsl as _};
@@ -12,7 +12,7 @@ use crate::{Conn, StoreError, on};
 #[derive(Debug)]
 pub struct SourceDays {
     pub files: Option<NaiveDate>,
-    /// The day of the SSD extracts alone.
+    /// The last day that SSD extracts cover, apart from other files.
     pub ssd: Option<NaiveDate>,
     pub systems: Vec<(String, Option<NaiveDate>)>,
     /// The last day of the SSD extracts and syncs, if the council has ended them.

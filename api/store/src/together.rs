@@ -64,13 +64,13 @@ impl<Q: QueryFragment<Pg>> QueryFragment<Pg> for AsArray<Q> {
         Ok(())
     }
 
-    /// A tuple asks this of each member, which by default walks the whole query again.
+    /// Diesel calls this for each member of a tuple, and its default would walk the whole query again.
     fn is_noop(&self, _: &Pg) -> QueryResult<bool> {
         Ok(false)
     }
 }
 
-/// A row in such an array. A damaged row gives the same error as in a query of its own.
+/// One row in an [`AsArray`]. A damaged row gives the same error as in a separate query.
 #[derive(Debug)]
 pub struct Element<T>(deserialize::Result<T>);
 

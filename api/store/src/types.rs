@@ -101,7 +101,7 @@ impl ToSql<Stamp, Sqlite> for Moment {
 
 /// A JSON document in a column.
 ///
-/// PostgreSQL sorts members and removes spaces. Documents whose bytes must not change, such as those of the audit trail, are text
+/// PostgreSQL sorts members and removes spaces. Documents whose bytes must not change, such as those of the audit log, are text
 /// columns instead.
 #[derive(
     Debug, Clone, PartialEq, Eq, Default, Serialize, Deserialize, AsExpression, FromSqlRow,

@@ -1,7 +1,7 @@
-//! Boxes use cases, so that transaction code compiles once.
+//! Erases the types of the closures that run in a transaction, so that the transaction code is compiled only once.
 //!
-//! The code that lends a connection, begins and ends a transaction, repeats it and changes threads is long. If it were generic over
-//! the work, it would be compiled for each of about two hundred uses.
+//! The code that lends a connection, begins and ends a transaction, repeats it and changes threads is long. If it were generic
+//! over the closure, it would be compiled for each of about two hundred uses.
 
 use std::any::Any;
 

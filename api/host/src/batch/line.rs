@@ -1,4 +1,5 @@
-//! Evaluates one line: the facts of a child in, the findings of the council's policy out.
+//! Evaluates one line of the input of `permanence evaluate`: reads a child's facts, and writes the findings of the council's
+//! policy.
 
 use std::collections::BTreeMap;
 use std::io::Write as _;
@@ -9,7 +10,7 @@ use permanence_core::{Answer, Capability, Certainty, ClauseId, CouncilCode, Find
 use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
-use super::{Batch, Done, Settings, Totals, parse};
+use super::{Batch, BatchOutput, Settings, Totals, parse};
 use crate::plugins::{Asked, Council, Councils, EvaluateError, QuestionError};
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
@@ -77,7 +78,12 @@ impl Problem {
 }
 
 /// Evaluates a batch, grouped by council.
-pub(super) fn judge(councils: &Councils, settings: &Settings, batch: Batch, text: Vec<u8>) -> Done {
+pub(super) fn judge(
+    councils: &Councils,
+    settings: &Settings,
+    batch: Batch,
+    text: Vec<u8>,
+) -> BatchOutput {
     let read: Vec<Line> = batch.iter().map(|(_, line)| read(councils, settings, line)).collect();
     let mut answers: Vec<Option<Result<[Answer; 2], EvaluateError>>> =
         read.iter().map(|_| None).collect();
@@ -94,7 +100,7 @@ pub(super) fn judge(councils: &Councils, settings: &Settings, batch: Batch, text
             }
         }
     }
-    let mut done = Done { text, totals: Totals::default() };
+    let mut done = BatchOutput { text, totals: Totals::default() };
     for ((number, _), (line, answer)) in batch.into_iter().zip(read.into_iter().zip(answers)) {
         match (line, answer) {
             (Ok((child, _)), Some(Ok([exceptions, checkpoints]))) => {
@@ -150,13 +156,14 @@ fn read(councils: &Councils, settings: &Settings, line: &str) -> Line {
     }
 }
 
-/// Both answers for each child. If a plugin refuses the batch because of one child's facts, the children are evaluated one by one.
+/// Returns the answers of the capabilities `exceptions` and `checkpoints` for each child. If a plugin refuses the batch because
+/// of one child's facts, the children are evaluated one by one.
 fn ask(
     council: &Council,
     settings: &Settings,
     asked: &[&Asked],
 ) -> Vec<Result<[Answer; 2], EvaluateError>> {
-    // Only the findings of exceptions are written, so compute nothing else.
+    // Of the capability `exceptions`, only the findings are written, so nothing else of it is computed.
     let checkpoints = match settings.write {
         true => Extent::Judgement,
         false => Extent::Findings,
@@ -183,7 +190,7 @@ fn failed(id: Option<String>, error: &EvaluateError) -> Problem {
     Problem::new(id, code, error.to_string())
 }
 
-impl Done {
+impl BatchOutput {
     fn answer(
         &mut self,
         settings: &Settings,

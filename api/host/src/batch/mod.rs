@@ -43,7 +43,7 @@ pub struct Totals {
 /// Lines read from the input, each with its number.
 type Batch = Vec<(u64, String)>;
 
-struct Done {
+struct BatchOutput {
     text: Vec<u8>,
     totals: Totals,
 }
@@ -62,10 +62,10 @@ pub fn judge(
 ) -> std::io::Result<Totals> {
     thread::scope(|scope| {
         let mut inputs: Vec<SyncSender<Batch>> = Vec::new();
-        let mut outputs: Vec<(Receiver<Done>, SyncSender<Vec<u8>>)> = Vec::new();
+        let mut outputs: Vec<(Receiver<BatchOutput>, SyncSender<Vec<u8>>)> = Vec::new();
         for _ in 0..settings.workers.max(1) {
             let (sender, batches) = sync_channel::<Batch>(MAX_QUEUED_BATCHES);
-            let (done, receiver) = sync_channel::<Done>(MAX_QUEUED_BATCHES);
+            let (done, receiver) = sync_channel::<BatchOutput>(MAX_QUEUED_BATCHES);
             // Buffers are returned and reused, because allocating new memory takes longer than filling it.
             let (recycle, spare) = sync_channel::<Vec<u8>>(MAX_QUEUED_BATCHES);
             inputs.push(sender);
@@ -83,7 +83,7 @@ pub fn judge(
         let writer = scope.spawn(move || {
             let mut totals = Totals::default();
             for (receiver, recycle) in outputs.iter().cycle() {
-                let Ok(Done { mut text, totals: more }) = receiver.recv() else {
+                let Ok(BatchOutput { mut text, totals: more }) = receiver.recv() else {
                     break;
                 };
                 output.write_all(&text)?;
@@ -112,7 +112,7 @@ fn send_all(input: &mut impl BufRead, inputs: &[SyncSender<Batch>]) -> std::io::
                 break;
             };
             number += 1;
-            if !line.trim_start_matches('\u{feff}').trim().is_empty() {
+            if !line.trim().is_empty() {
                 batch.push((number, line));
             }
         }
@@ -135,7 +135,8 @@ fn next_line(input: &mut impl BufRead) -> std::io::Result<Option<String>> {
     if !line.ends_with('\n') && u64::try_from(read).is_ok_and(|read| read >= MAX_LINE_BYTES) {
         return Err(std::io::Error::other(format!("a line is longer than {MAX_LINE_BYTES} bytes")));
     }
-    Ok(Some(line))
+    // Programs on Windows begin a file with a byte order mark.
+    Ok(Some(encoding_rs::UTF_8.decode_with_bom_removal(line.as_bytes()).0.into_owned()))
 }
 
 impl Totals {

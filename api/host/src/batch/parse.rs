@@ -1,4 +1,5 @@
-//! Reads a line as a child. The parser's own messages repeat values, so they are not passed on.
+//! Parses one line of the input of `permanence evaluate`. The JSON parser's error messages quote personal data, so this file
+//! writes its own.
 
 use serde_json::{Map, Value};
 
@@ -13,10 +14,8 @@ const MEMBERS: [(&str, &str); 5] = [
     ("facts", "an object"),
 ];
 
-/// The child, or a sentence that names the member and the cause.
+/// Parses a line. An error is a sentence that names the invalid field and what it must be.
 pub(super) fn child(line: &str) -> Result<Child, String> {
-    // Programs on Windows begin a file with a byte order mark.
-    let line = line.trim_start_matches('\u{feff}');
     serde_json::from_str(line).map_err(|error| {
         fault(line).unwrap_or_else(|| {
             format!("The line is not a valid child in JSON (column {}).", error.column())

@@ -5,9 +5,9 @@ use std::time::{Duration, Instant};
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct BreakerLimits {
-    /// Number of consecutive failures that open it.
+    /// Number of consecutive failures that open the breaker.
     pub faults: u32,
-    /// Time for which it stays open.
+    /// Time for which the breaker stays open.
     pub rest: Duration,
 }
 

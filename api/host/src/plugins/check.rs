@@ -18,7 +18,7 @@ use serde_json::{Map, Value};
 use super::digest::Digest;
 use super::failure::ErrorBody;
 use super::library::{CallFailure, Instance, Library};
-use super::load::{Inspected, inspect};
+use super::load::{InspectedLibrary, inspect};
 use super::problem::{LoadCode, LoadProblem};
 use super::rulebook;
 
@@ -31,31 +31,31 @@ const MAX_WARNINGS: usize = 200;
 #[strum(serialize_all = "snake_case")]
 #[value(rename_all = "snake_case")]
 pub enum Check {
-    /// It loads, starts and provides a consistent rulebook.
+    /// The library loads, starts and provides a consistent rulebook.
     Loads,
-    /// It provides the same rulebook every time.
+    /// The library provides the same rulebook every time.
     SameRulebook,
-    /// It reports an unknown operation as unsupported.
+    /// The library reports an unknown operation as unsupported.
     UnknownOperation,
-    /// It reports a request that is truncated or not text as invalid.
+    /// The library reports a request that is truncated or not text as invalid.
     BrokenQuestion,
-    /// It detects that its response was not accepted.
+    /// The library notices when the server rejects its response as too large.
     FullSink,
-    /// Its coded rules answer questions without facts, and cite only their own clauses.
+    /// The library's coded rules answer questions without facts, and cite only their own clauses.
     CodedRules,
-    /// It ignores unknown members, which a newer server can add to a question.
+    /// The library ignores unknown JSON members, which a newer server can add to a question.
     UnknownMember,
-    /// It returns the same answer when called from many threads at once.
+    /// The library returns the same answer when called from many threads at once.
     ManyThreads,
-    /// It answers a batch exactly like the individual questions.
+    /// The library answers a batch exactly like the individual questions.
     BatchAsSingles,
-    /// It answers a full batch in time.
+    /// The library answers a batch of the maximum size in time.
     FullBatch,
-    /// Its answers do not depend on the time zone, the language or the folder.
+    /// The library's answers do not depend on the time zone, the language or the working folder.
     Elsewhere,
-    /// It is a consistent rulebook. This is the only check of a rulebook file, and none of a library.
+    /// A rulebook file is consistent. This is the only check of such a file, and it is not run for a library.
     Rulebook,
-    /// Lists the mistakes in its rulebook that do not prevent its use. It is not a requirement.
+    /// Lists the mistakes in the rulebook that do not prevent its use. They are only warnings.
     Warnings,
 }
 
@@ -84,7 +84,7 @@ impl Check {
         Self::Elsewhere,
     ];
 
-    /// Its stable name in reports and on the command line of the child process.
+    /// The stable name of the check in reports and on the command line of the child process.
     pub fn name(self) -> &'static str {
         self.into()
     }
@@ -112,8 +112,8 @@ impl Check {
         }
     }
 
-    /// Runs the check in this process. Returns a fingerprint of the answers if they are compared later, and for
-    /// [`Check::Loads`] the code of the council, and for [`Check::Warnings`] one line for each.
+    /// Runs the check in this process. The returned text depends on the check: the council's code for [`Check::Loads`], one line
+    /// for each warning for [`Check::Warnings`], and a fingerprint of the answers if they are compared later.
     pub(super) fn perform(
         self,
         file: Descriptor,
@@ -125,7 +125,7 @@ impl Check {
             return rulebook::check_contents(&policy, also).map(|()| None);
         }
         let library = Library::map(Platform::NATIVE, file, name)?;
-        let Inspected { instance, policy, manifest, .. } = inspect(library)?;
+        let InspectedLibrary { instance, policy, manifest, .. } = inspect(library)?;
         rulebook::check_contents(&policy, also)?;
         let by_code = manifest.answers_by_code();
         match self {

@@ -20,7 +20,7 @@ use super::handle::Handle;
 
 const LOG_TARGET: &str = "permanence_api::plugins::coded";
 
-/// A plugin rejects a longer list. For a weekly panel, the last of these is 17 years ahead.
+/// A plugin rejects a longer list of sittings. For a weekly panel, the list reaches about 17 years ahead.
 const MAX_SITTINGS: usize = 1_000;
 
 /// Calls the council's code for the evaluator, in batches.
@@ -28,12 +28,12 @@ pub(super) struct Code<'a> {
     pub(super) council: &'a Council,
     pub(super) policy: &'a Policy,
     pub(super) capabilities: &'a [Capability],
-    /// Whether a single clause is evaluated. Its rules then also answer if they are not relevant to the question.
+    /// Whether a single clause is evaluated. A coded rule is then called even for questions to which it does not apply.
     pub(super) one_clause: bool,
 }
 
-/// Stores the error of the plugin call, which the evaluator's error type cannot contain.
-struct Remembering<'a> {
+/// Calls the council's code and stores the error of a failed call, which the evaluator's own error type cannot contain.
+struct CodeWithError<'a> {
     code: &'a Code<'a>,
     failure: std::cell::RefCell<Option<EvaluateError>>,
 }
@@ -41,14 +41,14 @@ struct Remembering<'a> {
 /// A request to the library, and the function that reads its response.
 type Request = (Vec<u8>, Box<dyn FnOnce(Vec<u8>) -> Result<Vec<ClauseAnswer>, CallFault> + Send>);
 
-/// Where the replies of the library belong.
-struct Places {
+/// Records which questions were sent to each rule, so that the library's replies can be matched with them.
+struct SentQuestions {
     questions: usize,
-    /// For each rule, the places of the questions that were sent.
+    /// For each rule, the indexes of the questions that were sent.
     asked: Vec<Vec<usize>>,
 }
 
-impl Places {
+impl SentQuestions {
     /// The answers of each rule to each question; empty where the rule was not asked.
     fn filled(self, replies: Vec<Vec<ClauseAnswer>>) -> Vec<Vec<ClauseAnswer>> {
         let mut answers = vec![vec![ClauseAnswer::default(); self.questions]; self.asked.len()];
@@ -69,7 +69,7 @@ impl Code<'_> {
         &self,
         evaluate: impl FnOnce(&dyn CodedRules) -> Result<T, EvaluationError>,
     ) -> Result<T, EvaluateError> {
-        let coded = Remembering { code: self, failure: std::cell::RefCell::new(None) };
+        let coded = CodeWithError { code: self, failure: std::cell::RefCell::new(None) };
         evaluate(&coded).map_err(|it| coded.failure.into_inner().unwrap_or_else(|| self.error(it)))
     }
 
@@ -130,7 +130,7 @@ impl Code<'_> {
         &self,
         rules: &[&Coded],
         questions: &[&Question],
-    ) -> Result<(Vec<Request>, Places), EvaluateError> {
+    ) -> Result<(Vec<Request>, SentQuestions), EvaluateError> {
         let (mut requests, mut asked) = (Vec::<Request>::new(), Vec::new());
         for coded in rules {
             let (capability, rule) = self.rule(coded).ok_or(EvaluateError::ServerFault)?;
@@ -142,10 +142,10 @@ impl Code<'_> {
             }
             asked.push(wanted);
         }
-        Ok((requests, Places { questions: questions.len(), asked }))
+        Ok((requests, SentQuestions { questions: questions.len(), asked }))
     }
 
-    /// The places of the questions to which a rule applies, and these questions with the facts that it reads.
+    /// Returns the indexes of the questions to which a rule applies, and these questions with only the facts that the rule reads.
     fn questions_for(
         &self,
         rule: &Rule,
@@ -216,7 +216,7 @@ impl Code<'_> {
     }
 }
 
-impl CodedRules for Remembering<'_> {
+impl CodedRules for CodeWithError<'_> {
     fn answer(
         &self,
         rule: &Coded,
@@ -282,7 +282,7 @@ fn read_replies(
         .collect()
 }
 
-/// The first result or evidence with a number that is not an integer, which no rule returns.
+/// The name of the first result or evidence that contains a fraction. Rules may return only whole numbers.
 fn fraction(answer: &ClauseAnswer) -> Option<&str> {
     fn holds_one(value: &Value) -> bool {
         match value {

@@ -35,7 +35,7 @@ pub struct PluginsConfig {
 pub struct LibraryConfig {
     /// A library or a rulebook.
     pub file: PathBuf,
-    /// Required SHA-256, as printed by `permanence plugin check`; [`Digest::NONE`] for a rulebook without one.
+    /// Required SHA-256, as printed by `permanence plugin check`; [`Digest::NONE`] if a rulebook is listed without a digest.
     pub sha256: Digest,
 }
 
@@ -120,7 +120,7 @@ impl PluginsConfig {
         Ok(settings)
     }
 
-    /// The libraries of the configuration, then those of the list.
+    /// The libraries that the configuration names itself, followed by those in the file `plugins.list`.
     fn pinned(&self, development: bool) -> Result<Vec<PinnedLibrary>, PluginsConfigError> {
         let pin = |library: &LibraryConfig| PinnedLibrary {
             file: library.file.clone(),

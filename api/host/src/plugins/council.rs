@@ -33,7 +33,7 @@ pub struct Council {
     schemas: Arc<Schemas>,
     plugin: PluginIdentity,
     pub(super) handle: Option<Arc<Handle>>,
-    /// The library whose rulebook a file has replaced. It is kept for the next reload.
+    /// If a rulebook file overrides the rulebook of a library, the council as that library provides it. A reload uses it again.
     pub(super) replaced: Option<Arc<Self>>,
     steps_tracked_from: OnceLock<NaiveDate>,
     steps_on_record: OnceLock<FactValue>,
@@ -98,7 +98,7 @@ impl Council {
         }
     }
 
-    /// The same rules and code, ready for the settings of another configuration.
+    /// A copy of the council without the settings from the configuration, so that a reload can apply new ones.
     pub(super) fn without_settings(&self) -> Self {
         Self {
             policy: Arc::clone(&self.policy),
@@ -112,33 +112,33 @@ impl Council {
         }
     }
 
-    /// The same rules with the code of a library.
+    /// Adds a library that answers the council's coded rules.
     pub(super) fn with_code(self, plugin: PluginIdentity, handle: Handle) -> Self {
         Self { plugin, handle: Some(Arc::new(handle)), ..self }
     }
 
-    /// Whether a library was loaded for it.
+    /// Whether a library was loaded for this council.
     pub(super) fn has_library(&self) -> bool {
         self.replaced.is_some() || self.plugin.digest != Digest::of(self.document.as_bytes())
     }
 
-    /// Its rulebook as JSON, exactly as the file or the library provides it.
+    /// The council's rulebook as JSON, exactly as the file or the library provides it.
     pub fn document(&self) -> &str {
         &self.document
     }
 
-    /// Sets the day from which the council's own process steps are tracked in stored cases. The first call counts.
+    /// Sets the day from which the council's own process steps are tracked in stored cases. Later calls have no effect.
     pub fn track_steps_from(&self, day: NaiveDate) {
         self.steps_tracked_from.get_or_init(|| day);
     }
 
-    /// Limits the tracked steps to those that these facts show. The first call counts.
+    /// Tracks only the process steps that are recorded in these facts. Later calls have no effect.
     pub fn track_only(&self, facts: impl IntoIterator<Item = FactName>) {
         let names = facts.into_iter().map(|name| FactValue::Text(name.to_string()));
         self.steps_on_record.get_or_init(|| FactValue::List(names.collect()));
     }
 
-    /// The day that the configuration or an option gives.
+    /// The day that was set with [`Self::track_steps_from`].
     pub fn tracking_day(&self) -> Option<NaiveDate> {
         self.steps_tracked_from.get().copied()
     }
@@ -175,7 +175,7 @@ impl Council {
         self.handle().map_or(idle, Handle::health)
     }
 
-    /// The size of all questions to its coded rules so far.
+    /// The total size of the requests that were sent to the council's library.
     pub fn sent_bytes(&self) -> usize {
         self.handle().map_or(0, Handle::sent_bytes)
     }
@@ -196,15 +196,15 @@ impl Council {
         })
     }
 
-    /// Builds a question from stored facts and the council's settings, as of a date. A configured day for steps replaces the
-    /// stored one.
+    /// Builds a question from stored facts and the council's settings, as of a date. If the configuration says from which day
+    /// process steps are tracked, that day replaces the one in the facts.
     pub fn ask(&self, as_of: NaiveDate, mut facts: Facts) -> Asked {
         if let Some(day) = self.steps_tracked_from.get()
             && let Ok(name) = FactName::new(ProcessStep::TRACKED_FROM)
         {
             facts.insert(name, FactValue::Date(*day));
         }
-        // That day applies to every stored child, whatever the source of their records.
+        // The day from which steps are tracked applies to every stored child, whatever the source of their records.
         if let Some(day) = facts.date(ProcessStep::TRACKED_FROM)
             && !facts.is_absent(fact::FACTS_KNOWN_TO)
             && let Ok(name) = FactName::new(fact::STEPS_UNKNOWN_UNTIL)
@@ -285,7 +285,7 @@ impl Council {
         off_the_async_threads(move || council.evaluate_clause_here(&clause, &asked)).await
     }
 
-    /// The same on the current thread, which a coded rule blocks.
+    /// Evaluates one clause on the current thread, which blocks while a coded rule runs.
     pub fn evaluate_clause_here(
         &self,
         clause: &ClauseId,

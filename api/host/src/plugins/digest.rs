@@ -17,7 +17,8 @@ pub struct Digest([u8; 32]);
 pub struct DigestError;
 
 impl Digest {
-    /// The pin of a rulebook that is listed without a digest, which only development mode loads. No file has it.
+    /// The placeholder for a rulebook that is listed without a digest, which only development mode allows. No real file has this
+    /// digest.
     pub const NONE: Self = Self([0; 32]);
 
     #[must_use]

@@ -1,6 +1,7 @@
-//! A rulebook that a caller sends. It is data only: no library gets its rules or the facts that it derives.
+//! Checks and evaluates a draft rulebook that a caller sends, to compare it with the policy in service.
 //!
-//! Facts of another dictionary could make a coded rule fail, and take the council out of service.
+//! A draft is treated as data only, and nothing of it is passed to the council's library. Facts that the library does not expect
+//! could make a coded rule fail, and so take the council out of service.
 
 use permanence_core::calendar::{Offset, Unit};
 use permanence_core::evaluation::Question;
@@ -20,16 +21,16 @@ use super::rulebook::MAX_RULEBOOK_DEPTH;
 
 const MAX_VALUES: usize = 100_000;
 const MAX_EDITIONS: usize = 100;
-/// For each edition, like the next two.
+/// This limit and the next two apply to each edition.
 const MAX_CLAUSES: usize = 2_000;
 const MAX_RULES: usize = 1_000;
-/// Working days are counted one by one, for each child.
+/// Limits the periods in a draft, because working days are counted one by one for each child.
 const MAX_WORKING_DAYS: usize = 20_000;
 
 const MAX_PROBLEMS: usize = 100;
 const MAX_MESSAGE_CHARS: usize = 1_000;
 
-/// Runs work on a draft outside the threads that serve requests. All drafts together use one processor at most.
+/// Runs work on a draft outside the threads that serve requests. Only one draft is worked on at a time.
 pub async fn in_turn<T: Send + 'static>(
     work: impl FnOnce() -> T + Send + 'static,
 ) -> Result<T, EvaluateError> {
@@ -136,10 +137,10 @@ pub struct Questions<'a> {
     pub questions: &'a [&'a Question],
 }
 
-/// The findings of a draft and the law for each question, as for the weekly list. It blocks on coded rules.
+/// Evaluates a draft and the law as the weekly list would, and returns the findings for each question. It blocks on coded rules.
 ///
-/// A coded rule of the draft gets the answer of the active rule with its name to the active question. So it changes
-/// nothing, and a draft cannot make the library fail. Without such a rule it gives no answer.
+/// The library is only asked about the active policy: a coded rule of the draft reuses the answer of the active rule with the
+/// same name. So a draft cannot make the library fail. If no active rule has that name, the rule gives no answer.
 pub fn findings(
     council: &Council,
     active: Questions<'_>,
@@ -182,7 +183,7 @@ impl CodedRules for AsActive<'_> {
         let derived: Vec<_> = asked.iter().map(|it| policy.with_derived([rule], it)).collect();
         let derived: Vec<&Question> = derived.iter().map(AsRef::as_ref).collect();
         let mut answers = self.library.answer(active, &derived)?;
-        // The draft may have given the rule other clauses.
+        // The draft may attach the rule to other clauses than the active policy does.
         let is_this = |rule: &&Rule| rule.rule.coded().is_some_and(|it| std::ptr::eq(it, coded));
         let rule = self.draft.rulebook.rules.iter().find(is_this);
         for finding in answers.iter_mut().flat_map(|answer| &mut answer.findings) {

@@ -141,7 +141,7 @@ fn problems_of(check: Check, program: &Path, library: &Descriptor, name: &str) -
     result.err().unwrap_or_default()
 }
 
-/// Compares the answers of three processes with different time zones, languages and folders.
+/// Compares the answers of three child processes with different time zones, languages and working folders.
 fn same_elsewhere(
     here: &Probe<'_>,
     library: &Descriptor,

@@ -11,7 +11,7 @@ use permanence_os::library::Platform;
 
 use super::embedded::EMBEDDED;
 use super::list;
-use super::list::Listed;
+use super::list::ListedLibrary;
 use super::load::{LoadSettings, load_on};
 use super::source::Source;
 
@@ -48,7 +48,11 @@ pub fn write(folder: &Path) -> Result<Vec<CouncilCode>> {
         let mut library = File::from(opened.descriptor);
         library.rewind()?;
         replace(&folder.join(&name), &mut library)?;
-        listed.push(Listed { council: council.code().clone(), file: name, sha256: opened.digest });
+        listed.push(ListedLibrary {
+            council: council.code().clone(),
+            file: name,
+            sha256: opened.digest,
+        });
     }
     listed.sort_by(|a, b| a.council.cmp(&b.council));
     replace(&folder.join(LIST), &mut list::text(&listed).as_bytes())?;
@@ -59,7 +63,7 @@ pub fn write(folder: &Path) -> Result<Vec<CouncilCode>> {
 fn replace(path: &Path, content: &mut impl Read) -> Result<()> {
     let new = path.with_added_extension("new");
     let failed = |error: Error| Error::new(error.kind(), format!("{}: {error}", new.display()));
-    // What an interrupted run left behind may have another owner or mode.
+    // A temporary file from an interrupted run may have another owner or mode.
     let _ = fs::remove_file(&new);
     let mut file =
         files::options_with_mode(0o644).write(true).create_new(true).open(&new).map_err(failed)?;

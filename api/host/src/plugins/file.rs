@@ -16,11 +16,10 @@ use super::problem::{LoadCode, LoadProblem};
 /// A larger file is rejected before it is read.
 pub const MAX_LIBRARY_BYTES: u64 = 64 * 1024 * 1024;
 
-/// The earlier name of [`MAX_LIBRARY_BYTES`].
-/// Trusted owners of a library and the folders above it, and the reaction to missing protection.
+/// Who may own a library and the folders above it, and whether a violation is an error or a warning.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Trust {
-    /// A user other than root who can own them.
+    /// A user other than root who may own the library and its folders.
     pub owner: Option<u32>,
     /// Report missing protection as a warning instead of an error, for checkouts below a shared temporary folder.
     pub only_warn: bool,

@@ -16,12 +16,12 @@ const LOG_TARGET: &str = "permanence_api::plugins::handle";
 pub(super) struct Handle {
     name: String,
     library: &'static Library,
-    /// The rulebook file with which its instance was created.
+    /// The rulebook file that was passed to the plugin's instance when it was created.
     rulebook: Option<Arc<str>>,
     instance: Arc<Mutex<Arc<Instance>>>,
     pool: Pool,
     breaker: Breaker,
-    /// Whether its rules need the sittings only if they declare them. Otherwise it may read them in any rule.
+    /// Whether the plugin's rules declare when they need the list of sittings. If not, every rule is sent that list.
     pub(super) declares_sittings: bool,
     sent_bytes: AtomicUsize,
 }
@@ -78,8 +78,9 @@ impl Handle {
         }
     }
 
-    /// Calls an operation with each request and parses its response, until one fails. The plugin's thread gets all of them at once.
-    /// Blocks for at most one call budget more than there are requests.
+    /// Calls an operation of the plugin with each request and parses each response, until a call fails. All requests go to the
+    /// plugin's thread as one job. This blocks for at most the time budget of one call for each request, and one more for the
+    /// wait.
     ///
     /// Parsing is part of the call, so an invalid response counts as a failure.
     pub fn call<T: Send + 'static>(
@@ -91,13 +92,13 @@ impl Handle {
         self.judge(answer.unwrap_or_else(|error| Err(error.into())))
     }
 
-    /// The same for a thread that serves requests.
+    /// Like [`Self::call`], without blocking the thread.
     pub async fn call_async<T: Send + 'static>(
         self: Arc<Self>,
         operation: u32,
         requests: Vec<(Vec<u8>, impl FnOnce(Vec<u8>) -> Result<T, CallFault> + Send + 'static)>,
     ) -> Result<Vec<T>, EvaluateError> {
-        // In a task of its own, the breaker gets the result even if the request is cancelled.
+        // The call runs as a separate task, so that the breaker gets its result even if the request is cancelled.
         let call = tokio::spawn(async move {
             let answer = self.pool.run_async(requests.len(), self.admit(operation, requests)?);
             self.judge(answer.await.unwrap_or_else(|error| Err(error.into())))
@@ -105,7 +106,7 @@ impl Handle {
         call.await.unwrap_or(Err(EvaluateError::ServerFault))
     }
 
-    /// The work for the plugin's thread, if the plugin is in service.
+    /// Returns the job for the plugin's thread, or an error if the plugin is out of service.
     fn admit<T, R: FnOnce(Vec<u8>) -> Result<T, CallFault>>(
         &self,
         operation: u32,

@@ -116,13 +116,13 @@ impl Library {
             return Ok(Instance { library: self, handle: Handle(handle) });
         }
         let reason = reason.into_bytes().unwrap_or_default();
-        let said = serde_json::from_slice::<ErrorBody>(&reason).map(|reason| reason.message);
+        let message = serde_json::from_slice::<ErrorBody>(&reason).map(|reason| reason.message);
         let panicked =
             if status == status::PANIC { "panicked while starting" } else { "refused to start" };
         Err(LoadProblem::new(
             LoadCode::CreateFailed,
-            match said {
-                Ok(said) => format!("it {panicked}: {said}"),
+            match message {
+                Ok(message) => format!("it {panicked}: {message}"),
                 Err(_) => format!("it {panicked} (status {status}) without giving a reason"),
             },
         ))
@@ -222,7 +222,7 @@ fn bad_descriptor(message: impl Into<String>) -> LoadProblem {
 }
 
 /// The message of the dynamic linker, without the path, which is only meaningful in this process.
-fn not_loadable(said: &str, path: &str) -> String {
-    let said = said.trim_start_matches(path).trim_start_matches(": ");
-    format!("this machine cannot load it as a library: {said}")
+fn not_loadable(message: &str, path: &str) -> String {
+    let message = message.trim_start_matches(path).trim_start_matches(": ");
+    format!("this machine cannot load it as a library: {message}")
 }

@@ -31,13 +31,13 @@ struct ListFile {
 #[derive(Debug, Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Section {
-    libraries: Vec<Listed>,
+    libraries: Vec<ListedLibrary>,
 }
 
 #[derive(Debug, Clone, PartialEq, Eq, Deserialize)]
 #[serde(deny_unknown_fields)]
-pub(super) struct Listed {
-    /// The council whose policy it contains, so that a library that is not wanted need not be loaded.
+pub(super) struct ListedLibrary {
+    /// The council whose policy the library contains, so that the libraries of other councils need not be loaded.
     pub council: CouncilCode,
     /// Path of the library, relative to the list.
     pub file: PathBuf,
@@ -70,7 +70,7 @@ pub(super) fn read(
 }
 
 /// Reads the list. It decides which code runs in the server, so it is protected like a library.
-fn listed(list: &Path, trust: Trust) -> Result<Vec<Listed>, Vec<LoadProblem>> {
+fn listed(list: &Path, trust: Trust) -> Result<Vec<ListedLibrary>, Vec<LoadProblem>> {
     let opened = file::open(list, trust, None)?;
     for warning in &opened.warnings {
         tracing::warn!(target: LOG_TARGET, list = %list.display(), "{warning}");
@@ -86,12 +86,12 @@ fn listed(list: &Path, trust: Trust) -> Result<Vec<Listed>, Vec<LoadProblem>> {
     Ok(read.plugins.libraries)
 }
 
-pub(super) fn text(libraries: &[Listed]) -> String {
+pub(super) fn text(libraries: &[ListedLibrary]) -> String {
     let mut text = String::from(
         "# The libraries in this folder. To load them, set `plugins.list` to the path of this file.\n\
          # It is written together with the libraries, and replaced with them.\n",
     );
-    for Listed { council, file, sha256 } in libraries {
+    for ListedLibrary { council, file, sha256 } in libraries {
         // Writing to a string cannot fail.
         let _ = write!(
             text,
@@ -106,8 +106,8 @@ mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
 
-    fn library(council: &str) -> Listed {
-        Listed {
+    fn library(council: &str) -> ListedLibrary {
+        ListedLibrary {
             council: council.parse().unwrap(),
             file: format!("lib{council}.so").into(),
             sha256: Digest::of(council.as_bytes()),

@@ -31,12 +31,12 @@ const LOG_TARGET: &str = "permanence_api::plugins::load";
 
 #[derive(Debug, Clone)]
 pub struct LoadSettings {
-    /// Where the libraries are; it also decides whether a faulty one prevents the start.
+    /// Where the libraries are. The source also decides whether a faulty library prevents the start.
     pub source: Source,
     pub trust: Trust,
     /// Program that checks libraries in a child process: the running program.
     pub probe_program: PathBuf,
-    /// Maximum duration of a check. Its processor time has a lower limit of its own, so this can be generous.
+    /// Maximum duration of a check. It can be generous, because the processor time of a check has its own, lower limit.
     pub probe_limit: Duration,
     pub probe_processor_seconds: u64,
     pub pool: PoolLimits,
@@ -55,7 +55,7 @@ pub struct Loaded {
 
 /// A library that passed the start-up check.
 #[derive(Debug)]
-pub(super) struct Inspected {
+pub(super) struct InspectedLibrary {
     pub library: &'static Library,
     pub instance: Instance,
     pub manifest: Manifest,
@@ -79,7 +79,7 @@ impl LoadSettings {
     }
 }
 
-/// Loads all libraries; `embedded` are those of [`Source::Embedded`]. Blocks for up to the maximum duration of a check.
+/// Loads all libraries; `embedded` is used for [`Source::Embedded`]. Blocks for up to the maximum duration of a check.
 ///
 /// # Errors
 ///
@@ -92,11 +92,11 @@ pub fn load_on(
     load_beside(&Councils::default(), platform, settings, embedded)
 }
 
-/// Loads the councils for a server that already serves the `active` ones, whose libraries are used again.
+/// Loads the councils again for a reload. The libraries of the `active` councils are reused.
 ///
 /// # Errors
 ///
-/// All problems of all files, also in a folder. A library that has changed is one, because none can be unloaded.
+/// All problems of all files, also of those in a folder. A changed library is an error, because a library cannot be unloaded.
 pub fn load_again(settings: &LoadSettings, active: &Councils) -> Result<Councils, LoadError> {
     let Loaded { councils, refused } =
         load_beside(active, Platform::NATIVE, settings, super::embedded::EMBEDDED)?;
@@ -240,7 +240,7 @@ fn load_library(
     name: &str,
     settings: &LoadSettings,
 ) -> Result<(Council, Option<String>), Vec<LoadProblem>> {
-    let Inspected { library, instance, manifest, policy, document } =
+    let InspectedLibrary { library, instance, manifest, policy, document } =
         inspect(Library::map(platform, file.descriptor, name)?)?;
     let handle = manifest.answers_by_code().then(|| {
         Handle::new(&manifest.id, library, None, instance, settings.pool, settings.breaker)
@@ -252,7 +252,7 @@ fn load_library(
 
 /// Runs the start-up check of a loaded library: manifest, instance, rulebook and their consistency. The child process also checks
 /// the schemas, which takes longer than everything here.
-pub(super) fn inspect(library: &'static Library) -> Result<Inspected, Vec<LoadProblem>> {
+pub(super) fn inspect(library: &'static Library) -> Result<InspectedLibrary, Vec<LoadProblem>> {
     let manifest = Manifest::read(library.manifest())?;
     let instance = library.create(None)?;
     let document = read_rulebook(&instance)?;
@@ -265,7 +265,7 @@ pub(super) fn inspect(library: &'static Library) -> Result<Inspected, Vec<LoadPr
         );
         return Err(LoadProblem::new(LoadCode::BadManifest, message).into());
     }
-    Ok(Inspected { library, instance, manifest, policy, document })
+    Ok(InspectedLibrary { library, instance, manifest, policy, document })
 }
 
 fn read_rulebook(instance: &Instance) -> Result<String, LoadProblem> {

@@ -1,4 +1,4 @@
-//! The manifest of a plugin.
+//! The manifest of a plugin: the JSON in which a library states its id, its version and what it needs from the server.
 
 use std::collections::BTreeMap;
 
@@ -21,12 +21,12 @@ pub struct Manifest {
     /// Features that the server must support to use this plugin.
     #[serde(default)]
     pub requires: Vec<String>,
-    /// Optional features of the server that it supports.
+    /// Optional features of the server that the plugin supports.
     #[serde(default)]
     pub accepts: Vec<String>,
-    /// Version of the SDK that it was built with, if any.
+    /// Version of the SDK that the plugin was built with, if any.
     pub sdk: Option<String>,
-    /// Compiler version that it was built with, if known.
+    /// Compiler version that the plugin was built with, if known.
     pub rustc: Option<String>,
 }
 
@@ -72,7 +72,7 @@ impl Manifest {
         problems
     }
 
-    /// Whether it has coded rules.
+    /// Whether the plugin has coded rules.
     pub fn answers_by_code(&self) -> bool {
         self.operations.contains_key("coded")
     }

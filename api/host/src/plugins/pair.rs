@@ -1,7 +1,8 @@
-//! A council whose rules are a file, and whose library only answers the coded ones.
+//! Combines a council's rulebook file with its library: the file has the rules, and the library runs only the coded ones.
 //!
-//! The operator lists both, and they are joined by their council. A rulebook never names a library, so no officer's file can
-//! make the server run code. The library gets an instance for each file, because its code reads the file's values and editions.
+//! The operator lists both in the configuration, and they are matched by their council's code. A rulebook never names a library,
+//! so editing a rulebook cannot make the server run code. The library gets a new instance for each version of the file, because
+//! its code reads the file's values and editions.
 
 use std::sync::Arc;
 
@@ -29,7 +30,7 @@ pub fn with_library(
     library: Arc<Council>,
     settings: &LoadSettings,
 ) -> Result<Council, Vec<LoadProblem>> {
-    let lacking = coded_rules(file.policy()).filter_map(|rule| lack(rule, &library));
+    let lacking = coded_rules(file.policy()).filter_map(|rule| missing_support(rule, &library));
     let problems: Vec<LoadProblem> = lacking.unique().map(bad).collect();
     if !problems.is_empty() {
         return Err(problems);
@@ -43,7 +44,7 @@ pub fn with_library(
         let document = Some(file.document());
         let instance = mapped.create(document)?;
         check::coded_rules(&instance, file.policy())?;
-        // A decision must lead to both its rules and its code.
+        // Decisions store this digest, so it must identify both the rulebook and the library.
         let digest = Digest::of(format!("{rules}{code}").as_bytes());
         let plugin = PluginIdentity { digest, ..library.plugin().clone() };
         let handle =
@@ -62,8 +63,9 @@ pub fn with_library(
     Ok(file)
 }
 
-/// Why the library cannot answer a rule. Code would take a fact that it is not sent for an unknown one.
-fn lack(rule: &Coded, library: &Council) -> Option<String> {
+/// Why the library cannot run a coded rule of the rulebook: it has no such rule, or its code reads facts that the rulebook does
+/// not declare. Such facts would not be sent, and the code would treat them as unknown.
+fn missing_support(rule: &Coded, library: &Council) -> Option<String> {
     let name = &rule.name;
     let own = coded_rules(library.policy()).filter(|own| own.name == *name);
     let unsent = own.map(|own| own.reads.iter().filter(|it| !rule.reads.contains(it)).join(", "));

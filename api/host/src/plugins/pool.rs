@@ -27,7 +27,7 @@ pub struct PoolLimits {
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum PoolError {
-    /// Too many calls are waiting, or this one waited too long for a thread. It was not made.
+    /// The call was not made, because too many calls are waiting or it waited too long for a thread.
     Busy,
     TimedOut,
     /// Too many threads are stuck.
@@ -68,12 +68,12 @@ type Job = (Duration, Box<dyn FnOnce() + Send>);
 /// Work for which a caller waits.
 struct Call {
     budget: Duration,
-    /// The thread sets the time at which it begins, unless the caller has stopped waiting before.
+    /// The time at which a thread began the call; `None` if the caller stopped waiting first.
     begun: Arc<OnceLock<Option<Instant>>>,
 }
 
 impl Call {
-    /// `None` if no thread has begun it; then none will.
+    /// What is left of the call's time budget. If no thread has begun the call, this cancels it and returns `None`.
     fn time_left(&self) -> Option<Duration> {
         self.begun.get_or_init(|| None).map(|begun| self.budget.saturating_sub(begun.elapsed()))
     }
@@ -114,7 +114,7 @@ impl Pool {
         })
     }
 
-    /// The same for a thread that serves requests.
+    /// Like [`Self::run`], without blocking the thread.
     pub async fn run_async<T: Send + 'static>(
         &self,
         calls: usize,
@@ -222,7 +222,7 @@ impl Shared {
             .name(format!("plugin-{}", self.name))
             .spawn(move || shared.work(number))?;
         state.next += 1;
-        // Count it as idle immediately, so that two consecutive calls do not start an unnecessary thread.
+        // The new thread counts as idle immediately, so that two consecutive calls do not start an unnecessary thread.
         state.idle += 1;
         Ok(())
     }

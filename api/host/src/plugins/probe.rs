@@ -1,7 +1,7 @@
 //! Runs the checks of a library in a child process, so that a crash does not affect the server.
 //!
-//! The child receives the open library as standard input, so it loads exactly the file that was hashed.
-//! It runs the same steps as the server and writes its report as one marked line.
+//! The child receives the open library as standard input, so it loads exactly the file that was hashed. It runs the same steps as
+//! the server, and prints its report as one line that begins with `REPORT_PREFIX`.
 
 use std::io::{BufRead as _, BufReader, Read};
 use std::path::Path;
@@ -20,12 +20,12 @@ use super::problem::{LoadCode, LoadProblem};
 
 const LOG_TARGET: &str = "permanence_api::plugins::probe";
 
-/// Prefix of the marked line, because a library can print to the same stream.
+/// Marks the line with the report, because a library can print to the same stream.
 const REPORT_PREFIX: &str = "permanence-probe-report: ";
 
 const MAX_STREAM_BYTES: u64 = 1024 * 1024;
 
-/// Time between two looks at whether the child has ended. The start of the server waits for it.
+/// How often the parent checks whether the child has ended. It is short, because the start of the server waits for the child.
 const POLL_INTERVAL: Duration = Duration::from_millis(2);
 
 #[derive(Debug, Clone, Copy)]
@@ -74,7 +74,7 @@ impl<'a> Probe<'a> {
         let mut child = self.start(library, name).map_err(|error| {
             unavailable(format!("the process for the checks could not be started: {error}"))
         })?;
-        // If this fails, the duration still has a limit.
+        // If the processor time cannot be limited, the timeout still ends the child.
         if let Err(error) = platform.limit_processor_time(&child, self.processor_seconds) {
             tracing::debug!(target: LOG_TARGET, %error, "the processor time of a check has no limit");
         }

@@ -1,8 +1,8 @@
-//! A council that consists of a rulebook file: a built file, or in development mode its YAML source.
+//! Loads a council from a rulebook file: a built JSON file, or in development mode its YAML source.
 //!
-//! A built file is the document that a library returns, so both get the same checks. Patching it into a prebuilt library would
-//! make data executable and prevent reloads. The program passes in the YAML reader, so a change to the SDK does not recompile
-//! the server's crates.
+//! A built file has the same format as the rulebook that a library returns, so both get the same checks. It stays a separate file
+//! because data inside a library could not be reloaded. The program passes in the YAML reader, so that a change to the SDK does
+//! not recompile the server's crates.
 
 use std::fs::File;
 use std::io::{Read as _, Seek as _};
@@ -47,7 +47,7 @@ pub enum FileKind {
 impl FileKind {
     pub fn of(path: &Path) -> Self {
         let Ok(entries) = path.read_dir() else { return Self::by_name(path) };
-        // Any other folder was listed in place of a library, which the loader says.
+        // A folder without YAML files is treated as a library, so that the loader reports that it is not a file.
         match entries.flatten().any(|entry| Self::by_name(&entry.path()) == Self::Yaml) {
             true => Self::Yaml,
             false => Self::Library,
@@ -74,7 +74,7 @@ pub fn from_document(json: &str) -> Result<Council, Vec<LoadProblem>> {
     Ok(council)
 }
 
-/// The same for a document that may have coded rules. They fail until it is [joined to a library](super::with_library).
+/// Like [`from_document`], but accepts coded rules. They fail until the council is [joined to a library](super::with_library).
 pub fn without_library(json: &str) -> Result<Council, Vec<LoadProblem>> {
     let policy = policy_of_file(json)?;
     schemas::check(&policy)?;
@@ -108,7 +108,7 @@ fn document_of(json: &str) -> Result<PolicyDocument, Vec<LoadProblem>> {
         .map_err(|error| bad(format!("its rulebook cannot be read: {error}")).into())
 }
 
-/// The schemas, and what else the program checks in each edition.
+/// Checks the JSON Schemas of a policy, and runs the program's further checks (`also`) on each edition.
 pub(super) fn check_contents(
     policy: &CouncilPolicy,
     also: fn(&Policy) -> Vec<String>,
@@ -172,13 +172,13 @@ pub(super) fn open(
         let json = compile(path).map_err(|found| found.into_iter().map(bad).collect::<Vec<_>>())?;
         (json, Vec::new())
     } else {
-        // Before the file is hashed. `open_on` reports why it cannot be examined.
+        // The size is checked before the file is hashed. If it cannot be read here, `open_on` reports why.
         let size = path.symlink_metadata().map_or(0, |status| status.len());
         check_size(usize::try_from(size).unwrap_or(usize::MAX))?;
         let opened = file::open_on(platform, path, trust, pin)?;
         (text_of(opened.descriptor)?, opened.warnings)
     };
-    // What counts is the text that was read, not the file that was hashed a moment earlier.
+    // The digest is computed again from the text that was read, because the file may have changed since it was hashed.
     let digest = Digest::of(json.as_bytes());
     if let Some(pin) = pin.filter(|pin| *pin != digest) {
         let message = format!(

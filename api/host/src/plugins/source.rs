@@ -118,7 +118,7 @@ fn scan(folder: &Path) -> std::io::Result<Vec<PathBuf>> {
     Ok(files)
 }
 
-/// The council whose file has this name: `permanence plugin new` and the builds name it after the council.
+/// The council's code, taken from the name of its library or rulebook file.
 pub(super) fn council_of(file: &str) -> Option<CouncilCode> {
     if let Some(path) = file.strip_suffix(RULEBOOK_SUFFIX) {
         return CouncilCode::new(Path::new(path).file_name()?.to_str()?).ok();

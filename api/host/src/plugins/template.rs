@@ -54,7 +54,7 @@ pub fn write_with_sdk(council: &CouncilCode, folder: &Path, archive: &[u8]) -> i
     ZlibDecoder::new(archive).read_to_string(&mut files)?;
     let mut parts = files.split('\0');
     while let Some((name, text)) = parts.next().zip(parts.next()) {
-        // The versions of other crates are those of the whole plugin.
+        // The SDK's `Cargo.lock` becomes that of the whole plugin.
         let within = if name == "Cargo.lock" { "" } else { SDK_FOLDER };
         write_file(&folder.join(within).join(name), text)?;
     }

@@ -1,4 +1,7 @@
-//! The records that a request names, on which the limits of its caller depend.
+//! Reads the record ids in the path and the query of a request.
+//!
+//! They affect what the caller may see: a panel member keeps the papers of a sitting that they attended, and a request that names
+//! a sealed record must not find its case.
 
 use actix_web::HttpRequest;
 use permanence_core::CouncilCode;
@@ -16,7 +19,7 @@ use crate::problem::Problem;
 /// The records that the address of a request names.
 #[derive(Clone)]
 pub(super) struct Address {
-    /// The sitting in the path, or a record of one.
+    /// The id in the path of a sitting, or of a record that belongs to one.
     pub(super) of_sitting: Option<AnyId>,
     /// The ids in the path and the query.
     all: Vec<AnyId>,
@@ -37,7 +40,7 @@ impl Address {
         Self { of_sitting, all, is_safe: request.method().is_safe() }
     }
 
-    /// The limits for a permission. A case is hidden from a request that names one of its sealed records.
+    /// Loads the caller's limits for a permission. If the request names a sealed record, that record's whole case is hidden.
     pub(super) async fn limits(
         &self,
         services: &Services,

@@ -1,4 +1,5 @@
-//! A caller with a permission, and the cases that it covers.
+//! [`Authz`], which a handler takes as an argument: an authenticated caller who has the permission `S`, with the cases that they
+//! may see.
 
 use std::fmt;
 use std::marker::PhantomData;
@@ -28,7 +29,8 @@ pub struct Authz<S> {
     pub(super) request_id: Option<String>,
     pub(super) operation: &'static str,
     pub(super) limits: Limits,
-    /// That of this permission, and of those from which [`also`](Self::also) has led to it.
+    /// The caller's sealed records, chair's business and cover, for this permission and for all that [`also`](Self::also) has
+    /// added.
     pub(super) access: CallerAccess,
     pub(super) address: Address,
     pub(super) state: State,
@@ -36,7 +38,7 @@ pub struct Authz<S> {
 }
 
 impl<S: Scope> Authz<S> {
-    /// The caller for the services, with their scope and the data for the audit trail.
+    /// The caller for the services, with their scope and the data for the audit log.
     pub fn caller(&self) -> Caller {
         let principal = &self.principal;
         let by_this_right =
@@ -71,22 +73,24 @@ impl<S: Scope> Authz<S> {
         self.limits.scope(principal, reach, right)
     }
 
-    /// The scope of this operation without the cases of a seat that has ended.
+    /// The scope of this operation, without the cases that the caller can only see because they heard them at a past sitting.
     pub fn present_scope(&self) -> CaseScope {
         self.limits.clone().without_past_seats().scope(&self.principal, self.reach, S::RIGHT)
     }
 
-    /// What the caller's roles cover for any permission.
+    /// Which cases the caller's roles cover for a given permission.
     pub fn reach_of(&self, right: Right) -> Reach {
         self.limits.reach(&self.principal, right)
     }
 
-    /// The business of a caller who has the permission of this operation only as a chair, if that limits them.
+    /// The panels, sittings and cases to which the caller is limited as a chair; `None` if they are not a chair, or their
+    /// permission covers the whole council.
     pub fn chairing(&self) -> Option<&Chairing> {
         self.limits.chairing.as_deref().filter(|_| !self.reach.council)
     }
 
-    /// Limits a chair to their business. They change only its sittings, and anything else only while they are in office.
+    /// Limits a chair to their own business: they may change only the sittings that they chair, and other records only while they
+    /// are appointed.
     pub(super) fn into_chair(mut self) -> Result<Self, Problem> {
         let Some(own) =
             self.limits.chairing.clone().filter(|_| !self.principal.reach(S::RIGHT).is_none())
@@ -104,13 +108,13 @@ impl<S: Scope> Authz<S> {
             _ if self.reach.council || !changes => Ok(self),
             None if S::RIGHT != Right::PanelManage || self.address.of_sitting.is_some() => Ok(self),
             id if own.has(id) => Ok(self),
-            // A refusal would show that the booking exists.
+            // The response is 404, because a 403 would show that the booking exists.
             Some(id) if self.address.of_sitting != Some(id.untyped()) => Err(Problem::not_found()),
             _ => Err(not_in_the_chair("").into()),
         }
     }
 
-    /// The permissions to change records that may not cover all cases of this operation.
+    /// The caller's permissions to change records that may cover fewer cases than this operation does, each with its scope.
     pub(super) fn narrower_scopes(&self) -> Vec<(Right, CaseScope)> {
         let (read_only, differ) = (&self.limits.read_only, self.limits.differ_by_right());
         let is_alike = |reach: Reach| !differ && reach == self.reach;
@@ -122,7 +126,7 @@ impl<S: Scope> Authz<S> {
         };
         let scope = |(right, reach): (Right, Reach)| {
             let mut scope = self.scope_of(right);
-            // With the same reach, it covers every case that the response can have.
+            // A permission with the same reach as this operation covers every case that the response can contain.
             scope.all |= is_alike(reach);
             scope.hidden.extend(read_only);
             (right, scope)
@@ -143,7 +147,8 @@ impl<S> Authz<S> {
         self
     }
 
-    /// For records that were written after a sitting: leaves out the cases of a seat that has ended.
+    /// Leaves out the cases that the caller can only see because they heard them at a past sitting. Use it for records that were
+    /// written after the sitting.
     #[must_use]
     pub fn without_past_seats(self) -> Self {
         Self { limits: self.limits.without_past_seats(), ..self }
@@ -153,7 +158,8 @@ impl<S> Authz<S> {
         &self.limits
     }
 
-    /// Whether a list of children has all whom the caller's roles cover. Filters do not count, or they would find a hidden child.
+    /// Whether no child whom the caller's roles cover is hidden from them. The filters of the request are ignored, because
+    /// otherwise a caller could use them to identify a hidden child.
     pub fn sees_all(&self) -> bool {
         self.limits.omitted.is_empty()
     }
@@ -192,7 +198,7 @@ impl<S> Authz<S> {
         self.also::<T>(&self.state).await.map(Some)
     }
 
-    /// Whether exact figures on the whole council are kept from the caller, who reads only some cases or none.
+    /// Whether figures on the whole council must be rounded for the caller, because they may not read every case.
     pub async fn needs_rounding(&self) -> Result<bool, Problem> {
         let reading = self.if_permitted::<scope::CasesRead>().await?;
         Ok(!reading.is_some_and(|reading| reading.scope_of(Right::CasesRead).all))

@@ -98,7 +98,8 @@ impl Claims {
         let Some(required) = &self.required_scope else { return Ok(()) };
         let listed = [texts(claims, "scp"), texts(claims, "scope")].concat();
         let scopes: Vec<&str> = listed.iter().flat_map(|list| list.split_whitespace()).collect();
-        // Microsoft Entra ID gives applications roles but no scopes. Only in their tokens is the subject the object id.
+        // A token of Microsoft Entra ID for an application has roles but no scopes. It is recognised by `idtyp`, or by a subject
+        // that equals its object id.
         let is_application = says("idtyp", "app")
             || claims
                 .get("oid")
@@ -119,7 +120,7 @@ impl Claims {
             self.councils_claim.as_deref(),
             self.teams.as_deref().filter(|_| roles.is_empty() || roles.iter().any(sees_teams)),
         ];
-        // Groups can also be issued as roles; then the overage is still reported for the groups.
+        // If Entra ID is set to issue groups as roles, it still reports too many of them under the name `groups`.
         let as_roles = roles.is_empty() && has_overage(claims, "groups");
         let found = needed.into_iter().flatten().find(is_left_out);
         found.or_else(|| as_roles.then_some(self.roles_claim.as_str()))

@@ -22,7 +22,7 @@ pub struct DevelopmentKey {
     pub(super) verifying: DecodingKey,
 }
 
-/// Content of a token.
+/// The claims of a development token that is to be signed.
 #[derive(Debug, Clone)]
 pub struct Minted<'a> {
     pub subject: &'a str,

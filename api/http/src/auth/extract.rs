@@ -56,8 +56,8 @@ impl<S> fmt::Debug for Permitted<S> {
     }
 }
 
-/// The first half of [`Authz`]: the caller has the permission, but no scope yet. The handler can read their access list together
-/// with its own records.
+/// An [`Authz`] whose scope has not been loaded yet. It lets a handler load the caller's [`AccessList`] in the same query as its
+/// own records.
 pub struct PendingAuthz<S> {
     who: Authz<S>,
     request: HttpRequest,
@@ -69,13 +69,13 @@ impl<S: Scope> PendingAuthz<S> {
         (self.who.services(), self.who.council(), self.who.principal())
     }
 
-    /// Adds the scope. If `list` is only the part about one case, the scope must not be used for other cases.
+    /// Loads the scope. If `list` was loaded for one case only, the resulting scope must not be used for other cases.
     pub async fn complete(self, list: Option<AccessList>) -> Result<Authz<S>, Problem> {
         let (services, council, principal) = self.parts();
-        // A handler that brings the list has read the case with it.
+        // A handler that passes the list has already loaded the case in the same query.
         let has_case = list.is_some();
         let limits = self.who.address.limits(services, council, principal, S::RIGHT, list).await?;
-        // Some operations for the whole council read no scope, such as imports, reports and the audit log.
+        // An empty scope would not stop a person who has left: imports, reports and the audit log do not use the scope.
         if limits.has_left && self.who.reach.council {
             let detail = "The council's records say that you have left. If that is wrong, ask the panel administrator to correct your `leftOn`.";
             return Err(Problem::new(ProblemCode::Forbidden, detail));
@@ -181,7 +181,7 @@ fn is_served(councils: &Councils, council: &CouncilCode) -> Result<(), Problem> 
     if councils.is_not_loaded(council) {
         return Err(Problem::new(ProblemCode::CouncilUnavailable, NOT_LOADED));
     }
-    // A server without any council has only routes that need no policy.
+    // A server without any council accepts every code, because it is only used with routes that need no policy.
     let is_known = councils.get(council.as_str()).is_some() || councils.iter().next().is_none();
     is_known.then_some(()).ok_or_else(Problem::not_found)
 }

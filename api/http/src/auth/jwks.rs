@@ -11,7 +11,7 @@ use actix_web::http::header::{HeaderValue, RETRY_AFTER};
 use jsonwebtoken::{Algorithm, DecodingKey};
 use tokio::sync::Notify;
 
-use super::jwks_backoff::Pace;
+use super::jwks_backoff::Backoff;
 use super::key_set::KeySet;
 use super::key_source;
 use super::key_source::KeySource;
@@ -27,10 +27,10 @@ const NEW_KEY_TIMEOUT: Duration = Duration::from_secs(5);
 const REFRESH_TIMEOUT: Duration = Duration::from_secs(1);
 
 /// Age at which a key set is fetched again, so that revoked keys stop working.
-const FRESH: Duration = Duration::from_secs(600);
+const MAX_KEY_AGE: Duration = Duration::from_secs(600);
 
-/// Maximum number and length of the ids of unknown keys that are remembered.
-const UNKNOWN: usize = 1000;
+/// Maximum number of unknown key ids that are remembered, and maximum length of each.
+const MAX_UNKNOWN_KEYS: usize = 1000;
 const MAX_ID_LENGTH: usize = 200;
 
 pub(super) struct Jwks(Arc<Shared>);
@@ -39,24 +39,24 @@ struct Shared {
     source: KeySource,
     /// The longest pause between two requests to the issuer while tokens name unknown keys.
     pause: Duration,
-    known: RwLock<Option<Arc<Known>>>,
-    pace: Mutex<Pace>,
+    known: RwLock<Option<Arc<FetchedKeys>>>,
+    pace: Mutex<Backoff>,
     /// Notified at the end of each request to the issuer.
     ended: Notify,
     checked: Arc<TokenCache>,
 }
 
 /// The last keys that the issuer returned.
-struct Known {
-    /// Start of the request that returned them.
+struct FetchedKeys {
+    /// When the request that returned these keys began.
     at: Instant,
     keys: KeySet,
-    /// Ids that tokens have named and that the issuer does not have.
+    /// Key ids that tokens have named and that the issuer does not have.
     unknown: Mutex<HashSet<String>>,
 }
 
 /// A running request to the issuer. It also ends if its task is dropped.
-struct Running(Arc<Shared>);
+struct RunningFetch(Arc<Shared>);
 
 impl Jwks {
     /// The keys of an issuer; `checked` is cleared when they change.
@@ -68,7 +68,7 @@ impl Jwks {
             source,
             pause,
             known: RwLock::default(),
-            pace: Mutex::new(Pace::new(pause)),
+            pace: Mutex::new(Backoff::new(pause)),
             ended: Notify::new(),
             checked,
         }))
@@ -86,7 +86,7 @@ impl Jwks {
         if let Some(known) = &known {
             let age = asked.saturating_duration_since(known.at);
             match known.keys.pick(id, algorithm) {
-                Some(key) if age < FRESH => return Ok(Some(key)),
+                Some(key) if age < MAX_KEY_AGE => return Ok(Some(key)),
                 Some(key) => {
                     if shared.pace().has_failed() {
                         shared.begin();
@@ -115,24 +115,24 @@ impl Jwks {
 }
 
 impl Shared {
-    fn known(&self) -> Option<Arc<Known>> {
+    fn known(&self) -> Option<Arc<FetchedKeys>> {
         self.known.read().unwrap_or_else(PoisonError::into_inner).clone()
     }
 
-    fn pace(&self) -> MutexGuard<'_, Pace> {
+    fn pace(&self) -> MutexGuard<'_, Backoff> {
         self.pace.lock().unwrap_or_else(PoisonError::into_inner)
     }
 
-    /// Begins a request to the issuer, if it is time for one. It continues if the caller goes away.
+    /// Starts to fetch the issuer's keys, unless the back-off forbids it. The fetch continues if the caller disconnects.
     fn begin(self: &Arc<Self>) {
         let now = Instant::now();
         if self.pace().begin(now) {
-            let running = Running(Arc::clone(self));
+            let running = RunningFetch(Arc::clone(self));
             tokio::spawn(async move { running.0.refresh(now).await });
         }
     }
 
-    /// Waits until new keys have arrived or every request has ended. If one hangs, others are begun in the meantime.
+    /// Waits until new keys have arrived or every request to the issuer has ended. If a request hangs, further ones are started.
     async fn refreshed(self: &Arc<Self>, longest: Duration) {
         let before = self.known().map(|known| known.at);
         let ended = async {
@@ -159,14 +159,14 @@ impl Shared {
         let fetched = self.source.fetch().await;
         let before = self.known();
         if before.as_ref().is_some_and(|before| before.at > begun) {
-            // A later request was faster.
+            // A later request has already returned newer keys.
             return;
         }
         match fetched {
             Ok(keys) => {
                 let changed = before.as_ref().is_none_or(|before| !before.keys.is_same_as(&keys));
                 let unknown = before.map(|before| before.unknown().clone()).unwrap_or_default();
-                let known = Known { at: begun, keys, unknown: Mutex::new(unknown) };
+                let known = FetchedKeys { at: begun, keys, unknown: Mutex::new(unknown) };
                 *self.known.write().unwrap_or_else(PoisonError::into_inner) = Some(Arc::new(known));
                 if changed {
                     tracing::info!(target: LOG_TARGET, issuer, "issuer keys changed");
@@ -176,7 +176,7 @@ impl Shared {
             }
             Err(cause) => {
                 let failures = self.pace().failed(begun);
-                // The issuer is asked every few seconds, so not every failure is worth a line.
+                // The issuer is asked every few seconds, so not every failure is logged.
                 if failures.is_power_of_two() {
                     tracing::warn!(target: LOG_TARGET, issuer, failures, cause, "issuer keys could not be fetched");
                 }
@@ -194,7 +194,7 @@ impl Shared {
     }
 }
 
-impl Known {
+impl FetchedKeys {
     fn unknown(&self) -> MutexGuard<'_, HashSet<String>> {
         self.unknown.lock().unwrap_or_else(PoisonError::into_inner)
     }
@@ -209,14 +209,14 @@ impl Known {
             return;
         }
         let mut unknown = self.unknown();
-        if unknown.len() >= UNKNOWN {
+        if unknown.len() >= MAX_UNKNOWN_KEYS {
             unknown.clear();
         }
         unknown.insert(id.to_owned());
     }
 }
 
-impl Drop for Running {
+impl Drop for RunningFetch {
     fn drop(&mut self) {
         self.0.pace().end();
         self.0.ended.notify_waiters();

@@ -1,11 +1,14 @@
-//! When an issuer may be asked for its keys: soon after a failure or a change, and rarely while tokens name unknown keys.
+//! The back-off between requests for an issuer's public keys.
+//!
+//! A request is repeated soon after a failure or a change of keys. The pause grows while tokens name unknown keys, so that
+//! invalid tokens cannot flood the issuer.
 
 use std::time::{Duration, Instant};
 
 /// The shortest pause after a failed request, or after one that brought nothing new. It doubles each time.
 const MIN_PAUSE: Duration = Duration::from_secs(1);
 
-/// The longest pause after failed requests, so that callers are served again soon after the issuer is.
+/// The longest pause after failed requests. It is short, so that callers are served again soon after the issuer recovers.
 const MAX_PAUSE_AFTER_FAILURE: Duration = Duration::from_secs(3);
 
 /// Time after which an unanswered request no longer delays the next one, because the issuer may have recovered since.
@@ -13,7 +16,7 @@ const HANGING: Duration = Duration::from_secs(2);
 
 /// Decides when the next request to an issuer may begin.
 #[derive(Debug)]
-pub(super) struct Pace {
+pub(super) struct Backoff {
     /// The longest pause while tokens name unknown keys.
     pause: Duration,
     begun: Option<Instant>,
@@ -23,7 +26,7 @@ pub(super) struct Pace {
     in_vain: u32,
 }
 
-impl Pace {
+impl Backoff {
     pub(super) fn new(pause: Duration) -> Self {
         Self { pause, begun: None, next: None, running: 0, failures: 0, in_vain: 0 }
     }
@@ -33,7 +36,7 @@ impl Pace {
         self.next.map_or(Duration::ZERO, |next| next.saturating_duration_since(now))
     }
 
-    /// Begins a request, if it is time for one.
+    /// Records the start of a request; returns false if it is too early for one.
     pub(super) fn begin(&mut self, now: Instant) -> bool {
         if !self.wait(now).is_zero() {
             return false;
@@ -76,7 +79,7 @@ impl Pace {
 
     fn pause_after(&mut self, begun: Instant, times: u32, longest: Duration) {
         if self.begun.is_some_and(|latest| latest > begun) {
-            // A later request decides.
+            // A later request has begun, and its result sets the pause.
             return;
         }
         let doubled = match times.checked_sub(1) {
@@ -93,8 +96,8 @@ mod tests {
 
     const SECOND: Duration = Duration::from_secs(1);
 
-    /// Number of requests in this time, if one is wanted every tenth of a second and ends at once.
-    fn requests(pace: &mut Pace, lasting: Duration, end: impl Fn(&mut Pace, Instant)) -> u32 {
+    /// Counts the requests that are allowed in this time, if one is tried every tenth of a second and ends at once.
+    fn requests(pace: &mut Backoff, lasting: Duration, end: impl Fn(&mut Backoff, Instant)) -> u32 {
         let start = Instant::now();
         let mut count = 0;
         for tenth in 0..lasting.as_secs() * 10 {
@@ -110,7 +113,7 @@ mod tests {
 
     #[test]
     fn an_issuer_that_was_down_is_asked_again_within_seconds() {
-        let mut pace = Pace::new(60 * SECOND);
+        let mut pace = Backoff::new(60 * SECOND);
         let asked = requests(&mut pace, 600 * SECOND, |pace, now| {
             pace.failed(now);
             assert!(pace.wait(now) <= 3 * SECOND);
@@ -120,7 +123,7 @@ mod tests {
 
     #[test]
     fn an_issuer_that_hangs_is_asked_again_before_the_request_ends() {
-        let mut pace = Pace::new(60 * SECOND);
+        let mut pace = Backoff::new(60 * SECOND);
         let start = Instant::now();
         assert!(pace.begin(start) && !pace.begin(start + SECOND));
         assert!(pace.begin(start + 2 * SECOND) && pace.is_running());
@@ -128,14 +131,14 @@ mod tests {
 
     #[test]
     fn a_flood_of_unknown_keys_causes_few_requests() {
-        let mut pace = Pace::new(60 * SECOND);
+        let mut pace = Backoff::new(60 * SECOND);
         let asked = requests(&mut pace, 3600 * SECOND, |pace, now| pace.succeeded(now, false));
         assert!(asked <= 240, "{asked} requests in an hour");
     }
 
     #[test]
     fn changed_keys_can_change_again_at_once() {
-        let mut pace = Pace::new(60 * SECOND);
+        let mut pace = Backoff::new(60 * SECOND);
         let start = Instant::now();
         assert!(pace.begin(start));
         pace.succeeded(start, true);
@@ -146,7 +149,7 @@ mod tests {
 
     #[test]
     fn without_a_pause_every_request_may_begin() {
-        let mut pace = Pace::new(Duration::ZERO);
+        let mut pace = Backoff::new(Duration::ZERO);
         let start = Instant::now();
         assert!(pace.begin(start));
         pace.failed(start);

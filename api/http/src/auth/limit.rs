@@ -11,9 +11,9 @@ use super::Principal;
 use crate::problem::{Problem, ProblemCode};
 
 /// Maximum number of callers tracked. Beyond it, all start again with full allowances.
-const CALLERS: usize = 10_000;
+const MAX_CALLERS: usize = 10_000;
 
-/// What a caller may still send.
+/// What is left of a caller's rate limit.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Allowance {
     limit: CallerLimit,
@@ -21,11 +21,11 @@ pub struct Allowance {
 }
 
 impl Allowance {
-    /// The limit of the caller and what is left of it (draft-ietf-httpapi-ratelimit-headers-10).
+    /// The `RateLimit` headers, with the caller's limit and what is left of it (draft-ietf-httpapi-ratelimit-headers-10).
     fn headers(self) -> impl Iterator<Item = (HeaderName, HeaderValue)> {
         let CallerLimit { requests_per_second: rate, burst } = self.limit;
         let seconds = |requests: u32| requests.div_ceil(rate.max(1));
-        // A caller with nothing left waits only for the next request, as `Retry-After` says.
+        // For a caller with nothing left, report the time until one more request is allowed, as `Retry-After` does.
         let missing = if self.left == 0 { 1 } else { burst.saturating_sub(self.left) };
         let headers = [
             ("ratelimit-policy", format!("\"caller\";q={burst};w={}", seconds(burst))),
@@ -79,7 +79,7 @@ impl Limiter {
         let rate = f64::from(limit.requests_per_second);
         let most = f64::from(limit.burst);
         let mut buckets = self.buckets.lock().unwrap_or_else(PoisonError::into_inner);
-        if buckets.len() >= CALLERS && !buckets.contains_key(caller) {
+        if buckets.len() >= MAX_CALLERS && !buckets.contains_key(caller) {
             buckets.clear();
         }
         let bucket = buckets.entry(caller.to_owned()).or_insert(Bucket { left: most, seen: now });

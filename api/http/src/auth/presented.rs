@@ -12,7 +12,7 @@ use super::refusal::{Check, Refusal};
 const MAX_TOKEN_LENGTH: usize = 16 * 1024;
 
 /// The key that a token claims to be signed with.
-pub(super) struct Presented {
+pub(super) struct UnverifiedToken {
     pub(super) issuer: String,
     pub(super) key_id: Option<String>,
     pub(super) algorithm: Algorithm,
@@ -20,11 +20,11 @@ pub(super) struct Presented {
 
 /// The only claim read before the signature is verified: the issuer, which determines the key.
 #[derive(Deserialize)]
-struct Claimed {
+struct UnverifiedClaims {
     iss: String,
 }
 
-impl Presented {
+impl UnverifiedToken {
     /// Reads the header and the issuer of a token.
     pub(super) fn read(token: &str) -> Result<Self, Refusal> {
         if token.len() > MAX_TOKEN_LENGTH {
@@ -43,7 +43,7 @@ impl Presented {
         let algorithm = text("alg").unwrap_or_default();
         let algorithm =
             algorithm.parse().map_err(|_| Refusal::found(Check::Algorithm, algorithm))?;
-        let claimed: Claimed = insecure_decode_claims(token).map_err(|_| Check::Issuer)?;
+        let claimed: UnverifiedClaims = insecure_decode_claims(token).map_err(|_| Check::Issuer)?;
         Ok(Self { issuer: claimed.iss, key_id: text("kid").map(str::to_owned), algorithm })
     }
 }

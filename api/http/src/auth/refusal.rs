@@ -8,7 +8,7 @@ const LOG_TARGET: &str = "permanence_api::auth::refusal";
 
 const MAX_VALUE_LENGTH: usize = 200;
 
-/// Maximum difference between the clocks of a provider and the service that is treated as a passing fault, in seconds.
+/// Maximum difference between the clocks of an issuer and this server that is treated as temporary, in seconds.
 const CLOCKS_DIFFER: i64 = 300;
 
 macro_rules! checks {
@@ -70,8 +70,8 @@ impl Refusal {
         Self { check: Check::Expiry, found, passes_in: None }
     }
 
-    /// The token will be valid in this number of seconds, and accepted `leeway` seconds earlier. If they are few, the clocks
-    /// differ, and waiting helps the client more than another token.
+    /// The token is not valid yet: it will be in this number of seconds, and is accepted `leeway` seconds earlier. A short time
+    /// means that the clocks differ, so the client is told to wait instead of getting another token.
     pub(super) fn early(seconds: i64, leeway: i64) -> Self {
         let found = Some(format!("in {seconds} seconds"));
         let passes_in = (seconds < CLOCKS_DIFFER).then_some(seconds.saturating_sub(leeway).max(1));

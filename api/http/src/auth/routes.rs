@@ -1,4 +1,5 @@
-//! The caller, as this service sees the token. Permission: `policy.read`, which every role has.
+//! The operation that describes the caller: their roles, permissions and teams, as the server reads them from the token.
+//! Permission: `policy.read`, which every role has.
 
 use std::sync::Arc;
 

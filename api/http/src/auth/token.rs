@@ -13,7 +13,7 @@ use serde_json::Value;
 use super::claims::texts;
 use super::issuer::Issuer;
 use super::limit::{Allowance, Limiter};
-use super::presented::Presented;
+use super::presented::UnverifiedToken;
 use super::refusal::{Check, Refusal};
 use super::token_cache::TokenCache;
 use super::{DevelopmentKey, Principal};
@@ -80,7 +80,8 @@ impl Authenticator {
     }
 
     async fn check(&self, token: &str) -> Result<(Principal, i64), Problem> {
-        let presented = Presented::read(token).map_err(|refusal| refusal.report(None, None))?;
+        let presented =
+            UnverifiedToken::read(token).map_err(|refusal| refusal.report(None, None))?;
         let key_id = presented.key_id.as_deref();
         let Some(issuer) = self.issuers.get(&presented.issuer) else {
             return Err(Refusal::found(Check::Issuer, &presented.issuer).report(None, key_id));
@@ -104,7 +105,7 @@ impl Authenticator {
 fn verified(
     token: &str,
     key: &DecodingKey,
-    presented: &Presented,
+    presented: &UnverifiedToken,
     issuer: &Issuer,
 ) -> Result<Value, Refusal> {
     let mut validation = Validation::new(presented.algorithm);

@@ -7,8 +7,8 @@ use sha2::{Digest, Sha256};
 
 use super::Principal;
 
-/// Maximum age of a verified token in seconds; a token never outlives its expiry.
-const BELIEVED: i64 = 60;
+/// How long a verified token stays in the cache, in seconds. It never stays beyond its expiry.
+const MAX_AGE_SECONDS: i64 = 60;
 
 /// Maximum number of tokens in each of the two generations.
 const GENERATION: usize = 4096;
@@ -16,15 +16,15 @@ const GENERATION: usize = 4096;
 type Key = [u8; 32];
 
 #[derive(Debug, Clone)]
-struct Checked {
+struct VerifiedToken {
     principal: Arc<Principal>,
     until: i64,
 }
 
 #[derive(Debug, Default)]
 struct Generations {
-    young: HashMap<Key, Checked>,
-    old: HashMap<Key, Checked>,
+    young: HashMap<Key, VerifiedToken>,
+    old: HashMap<Key, VerifiedToken>,
     clearings: u64,
 }
 
@@ -53,7 +53,7 @@ impl TokenCache {
         Some(principal)
     }
 
-    /// How often the cache was cleared. Ask before a token is verified.
+    /// How often the cache has been cleared. Read this before verifying a token, and pass it to [`Self::put`].
     pub(super) fn clearings(&self) -> u64 {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).clearings
     }
@@ -67,8 +67,8 @@ impl TokenCache {
         expires: i64,
         clearings: u64,
     ) {
-        let until = expires.min(now.saturating_add(BELIEVED));
-        let checked = Checked { principal: Arc::clone(principal), until };
+        let until = expires.min(now.saturating_add(MAX_AGE_SECONDS));
+        let checked = VerifiedToken { principal: Arc::clone(principal), until };
         let mut generations = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         if generations.clearings == clearings {
             generations.insert(key, checked);
@@ -84,7 +84,7 @@ impl TokenCache {
 }
 
 impl Generations {
-    fn insert(&mut self, key: Key, checked: Checked) {
+    fn insert(&mut self, key: Key, checked: VerifiedToken) {
         if self.young.len() >= GENERATION {
             self.old = std::mem::take(&mut self.young);
         }

@@ -1,6 +1,7 @@
-//! Which members a request clears. `docs/api.md` has the rules.
+//! Works out which fields a PATCH request clears. `docs/api.md` has the rules.
 //!
-//! A blank is null or false: what the generated client for C# sends for a member that was not set.
+//! A field is cleared by null, by false if it is a boolean, or by its name in the list `clear`. The generated C# client also
+//! sends null or false for fields that were never set, so these values cannot always be trusted.
 
 mod nulls;
 
@@ -13,13 +14,14 @@ use crate::problem::{FieldError, Problem};
 /// The members of one type of patch, as JSON pointers in which `*` is any name or index.
 #[derive(Debug, Clone, Copy)]
 pub struct Members {
-    /// Those that can be cleared.
+    /// The members that can be cleared.
     pub clearable: &'static [&'static str],
-    /// Those of them that are cleared with false.
+    /// The clearable members that are cleared with false instead of null.
     pub booleans: &'static [&'static str],
-    /// Those of a dictionary, where every client sends only the nulls that it means.
+    /// The clearable members inside a free-form object. Every client sends null there only on purpose.
     pub open: &'static [&'static str],
-    /// Those that the C# client always sends. Only a patch whose nullable members can all be cleared needs them.
+    /// The members that the C# client always sends, by which it can be recognised. Needed only if every nullable member of the
+    /// patch can be cleared.
     pub generated: &'static [&'static str],
 }
 
@@ -28,14 +30,14 @@ impl Members {
 }
 
 /// The body of a patch as it arrived.
-pub(super) struct Sent {
+pub(super) struct PatchBody {
     body: Value,
     members: Members,
     /// Whether the `User-Agent` is that of the C# client.
     is_csharp: bool,
 }
 
-impl Sent {
+impl PatchBody {
     pub(super) fn new(body: Value, members: Members, is_csharp: bool) -> Self {
         Self { body, members, is_csharp }
     }
@@ -44,7 +46,7 @@ impl Sent {
         self.body.get("clear").and_then(Value::as_array)
     }
 
-    /// Adds a blank to the patch for each name under `clear`.
+    /// Adds null or false to the patch for each name in the list `clear`.
     fn with_cleared(&self, mut patch: Value) -> Reply<Value> {
         let Members { clearable, booleans, open, .. } = self.members;
         for (index, name) in self.clear().into_iter().flatten().enumerate() {
@@ -81,7 +83,7 @@ impl Sent {
         patch
     }
 
-    /// The members of the body; instead of one that contains clearable members, those.
+    /// The members of the body with their pointers. An object that has clearable members is replaced by those members.
     fn leaves(&self) -> Vec<(String, &Value)> {
         let clearable = self.members.clearable;
         let (mut found, mut holders) = (Vec::new(), vec![(String::new(), &self.body)]);
@@ -146,7 +148,7 @@ fn depth(pointer: &str) -> usize {
     pointer.matches('/').count()
 }
 
-/// The pointer of what holds a member, and the member's name.
+/// Splits a JSON pointer into the pointer of the parent and the name of the member.
 fn parent(pointer: &str) -> (&str, &str) {
     pointer.rsplit_once('/').unwrap_or_default()
 }

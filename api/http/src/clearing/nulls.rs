@@ -1,8 +1,8 @@
-//! A null clears its field, or the patch is refused.
+//! Applies the rule for null in a PATCH request: null clears a field, and the request is refused if that field cannot be cleared.
 
 use serde_json::Value;
 
-use super::{Sent, is_among};
+use super::{PatchBody, is_among};
 use crate::Reply;
 use crate::problem::{FieldError, Problem};
 
@@ -15,7 +15,7 @@ const NOT_CLEARABLE: &str =
 const IN_DOUBT: &str = "This patch looks like one of the generated C# client, but lacks its `User-Agent`. \
     Send either nulls or `clear`.";
 
-impl Sent {
+impl PatchBody {
     /// The patch that clears each field which is null or is named under `clear`.
     pub(crate) fn patch(&self) -> Reply<Value> {
         if self.is_csharp {
@@ -52,7 +52,8 @@ impl Sent {
         self.with_cleared(patch)
     }
 
-    /// In a patch whose nullable fields can all be cleared, a flag that is false is the only sign of the C# client.
+    /// Whether the body looks like one from the C# client with a boolean that was never set. If every nullable field of a patch
+    /// can be cleared, nothing else reveals that client.
     fn has_unset_flag(&self) -> bool {
         let generated = self.members.generated;
         generated.iter().all(|at| self.body.pointer(at).is_some())

@@ -1,4 +1,5 @@
-//! Names the list of `listCodes` that has the labels of a field, in the extension `x-code-list`.
+//! Adds the extension `x-code-list` to the API description. It tells a front end which list of `listCodes` has the labels for the
+//! values of a field.
 
 use serde_json::{Value, json};
 
@@ -47,7 +48,7 @@ const FIELDS: &[(&str, &str)] = &[
     ("tracker_sections", "fromSection section toSection"),
 ];
 
-/// The fields that have one of the bare names, but contain a user's id.
+/// Fields whose name is in [`FIELDS`], but which contain a user's id instead of a code.
 const USER_IDS: [&str; 3] =
     ["FormSubmissionView.submittedBy", "RedactionView.decidedBy", "RedactionView.requestedBy"];
 

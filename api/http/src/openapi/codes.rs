@@ -1,5 +1,7 @@
-//! Codes in responses. New ones can be added at any time, and generated clients fail on a value that their list of codes does not
-//! have. So responses describe a code as text, and list the known values; requests keep the closed lists.
+//! Turns the enums in the responses of the API description into strings with a list of known values.
+//!
+//! New codes can be added at any time, and a generated client fails on a value that its enum does not have. Requests keep their
+//! enums.
 
 use std::collections::BTreeSet;
 
@@ -9,7 +11,7 @@ use super::{list, operations, operations_mut, set};
 
 const SCHEMAS: &str = "#/components/schemas/";
 
-/// Opens the codes of all schemas that responses use, and removes the schemas that nothing refers to any more.
+/// Replaces the enums in all schemas that responses use, and removes the schemas that nothing refers to any more.
 pub(super) fn open(document: &mut Value) {
     let schemas = document.pointer("/components/schemas").cloned().unwrap_or_default();
     let mut answered = BTreeSet::new();
@@ -53,7 +55,7 @@ fn gather(value: &Value, schemas: &Value, found: &mut BTreeSet<String>) {
     }
 }
 
-/// Replaces each reference to a list of codes by a text with the same meaning.
+/// Replaces each reference to an enum by a string schema that lists its values in `x-extensible-enum`.
 fn open_within(value: &mut Value, schemas: &Value) {
     if let Some(codes) = referred(value).and_then(|name| schemas.get(name))
         && let Some(known) = codes.get("enum")

@@ -30,7 +30,7 @@ pub fn v3_0(document: &Value) -> Value {
         if let Some(Value::Object(schema)) = value.get_mut("schema") {
             schema_3_0(schema);
         }
-        // The permissions are in the description of each operation.
+        // OpenAPI 3.0 allows no scopes for a bearer token. Each operation still names its permission in `x-permission`.
         if let Some(Value::Array(needed)) = value.get_mut("security") {
             let schemes = needed.iter_mut().filter_map(Value::as_object_mut);
             schemes.flat_map(Map::values_mut).for_each(|permissions| *permissions = json!([]));
@@ -70,7 +70,7 @@ fn schema_3_0(schema: &mut Map<String, Value>) {
         schema.insert("enum".to_owned(), json!([only]));
     }
     nullable(schema);
-    // Members beside a reference are ignored.
+    // OpenAPI 3.0 ignores all members beside a `$ref`.
     if schema.len() > 1
         && let Some(reference) = schema.remove("$ref")
     {

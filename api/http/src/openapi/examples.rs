@@ -1,6 +1,6 @@
-//! Builds the templates of requests from the examples of their fields.
+//! Adds an example to each request of the API description, built from the examples of its fields.
 //!
-//! The demo fills them with its records. The program adds the recorded requests and responses.
+//! A server with demonstration data replaces their values with its own records: see [`super::live`].
 
 use serde_json::{Map, Value, json};
 
@@ -55,7 +55,7 @@ fn contents(holder: &mut Value, schemas: &Value) {
             && !has_example(content)
             && let Some(mut example) = content.get("schema").and_then(|it| example(it, schemas, 0))
         {
-            // A field's example is null if it has none, but in a patch a null clears.
+            // A field without an example gets null. In a patch that would clear the field, so it is left out.
             if let Some(fields) = example.as_object_mut().filter(|_| media_type == MERGE_PATCH_JSON)
             {
                 fields.retain(|_, value| !value.is_null());
@@ -66,10 +66,10 @@ fn contents(holder: &mut Value, schemas: &Value) {
 }
 
 /// Maximum nesting of an example; it ends recursive schemas.
-const DEEPEST: usize = 14;
+const MAX_DEPTH: usize = 14;
 
 fn example(schema: &Value, schemas: &Value, depth: usize) -> Option<Value> {
-    if depth > DEEPEST {
+    if depth > MAX_DEPTH {
         return None;
     }
     if let Some(name) = schema.get("$ref").and_then(Value::as_str) {

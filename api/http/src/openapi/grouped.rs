@@ -1,15 +1,15 @@
-//! The API description for new clients.
+//! The variant of the API description that is meant for generating new clients.
 //!
-//! Generated clients take their class names from the tags, and their types from the schemas. So the other formats keep both,
-//! and only this one has the groups of `/docs/` and the shapes of open objects.
+//! It has the groups of `/docs/` as its tags, and types for fields that the other variants describe as any object. The other
+//! variants cannot adopt these, because that would rename the classes and types of existing clients.
 
 use serde_json::{Map, Value, json};
 
 use super::{list, members, members_mut, operations_mut, set, text};
 use crate::{Configure, Routes};
 
-/// For each field that the other formats describe as any object: what is known about it. `SCHEMA.FIELD` names it, and a name
-/// without a dot is a further schema.
+/// Schemas for the fields that the other variants describe as any object. A key `SCHEMA.FIELD` names such a field, and a key
+/// without a dot is an additional schema.
 const SHAPES: &str = include_str!("shapes.json");
 
 /// The description with the groups of `/docs/` as its tags, and with more types.
@@ -31,7 +31,7 @@ pub fn grouped(mut document: Value, routes: Configure) -> Value {
             set(operation, "tags", json!([name]));
         }
     }
-    // A webhook is no operation of the server, so no group lists it.
+    // Webhooks are not operations of the server, so no group lists them.
     let of_webhooks =
         groups.iter().find(|it| list(it.get("operations")).any(|id| id == "createWebhook"));
     for webhook in members_mut(document.get_mut("webhooks")).flat_map(|it| members_mut(Some(it))) {

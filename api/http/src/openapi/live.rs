@@ -1,4 +1,5 @@
-//! Examples that work on a server with demonstration data.
+//! Replaces the examples in the API description with ids and values from the server's demonstration data, so that readers can try
+//! them as they are.
 
 use std::collections::BTreeMap;
 use std::sync::{Arc, Mutex, PoisonError};
@@ -11,7 +12,7 @@ use super::{list, list_mut, text};
 #[derive(Debug, Clone, Default)]
 pub struct LiveExamples(Arc<Mutex<Vec<CouncilExamples>>>);
 
-/// What one council on the server accepts.
+/// The example values that are valid for one council on this server.
 #[derive(Debug, Default)]
 pub struct CouncilExamples {
     /// Values by the name of a parameter or member.
@@ -52,7 +53,7 @@ impl LiveExamples {
 }
 
 impl CouncilExamples {
-    /// Sets the value of parameters and members with this name. The first one that is not null stays.
+    /// Sets the value of parameters and members with this name, unless they already have one. Null is ignored.
     pub fn value(&mut self, name: &str, value: &Value) {
         if !value.is_null() {
             self.values.entry(name.to_owned()).or_insert_with(|| value.clone());
@@ -108,7 +109,7 @@ impl CouncilExamples {
         let name = parameter.get("name").and_then(Value::as_str).unwrap_or_default().to_owned();
         let is_required = parameter.get("required") == Some(&Value::Bool(true));
         let value = match name.as_str() {
-            // Any version: the records of a demonstration have one user.
+            // `*` matches any version, which is safe because a demonstration has only one user.
             "If-Match" => Some(json!("*")),
             _ => self.get(id, &name).filter(|_| is_required).cloned(),
         };

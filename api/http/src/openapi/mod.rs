@@ -53,12 +53,12 @@ pub fn set(object: &mut Value, name: &str, value: Value) {
     }
 }
 
-/// The members of an object; none of anything else.
+/// The members of a JSON object; empty for any other value.
 pub fn members(value: Option<&Value>) -> impl Iterator<Item = (&String, &Value)> {
     value.and_then(Value::as_object).into_iter().flatten()
 }
 
-/// The entries of a list; none of anything else.
+/// The entries of a JSON array; empty for any other value.
 pub fn list(value: Option<&Value>) -> impl Iterator<Item = &Value> {
     value.and_then(Value::as_array).into_iter().flatten()
 }

@@ -1,5 +1,5 @@
-//! Objects whose members depend on the council's policy, such as `facts`: the description has to say that they are open, because
-//! generated clients otherwise give them a type without members.
+//! Adds `additionalProperties` to the schemas of objects whose members depend on the council's policy, such as `facts`. Without
+//! it, generated clients give them a type that has no members.
 
 use serde_json::Value;
 

@@ -2,6 +2,7 @@
 
 use serde_json::{Map, Value, json};
 
+use super::sketch::PERMISSION;
 use super::{list, members, set};
 
 const FORMAT: &str = "https://schema.getpostman.com/json/collection/v2.1.0/collection.json";
@@ -76,6 +77,9 @@ fn request(path: &str, method: &str, operation: &Value) -> Value {
     set(&mut written, "header", Value::Array(headers));
     if operation.get("security").and_then(Value::as_array).is_none_or(Vec::is_empty) {
         set(&mut written, "auth", json!({ "type": "noauth" }));
+    }
+    if let Some(permission) = operation.get(PERMISSION) {
+        set(&mut written, PERMISSION, permission.clone());
     }
     json!({ "name": text(operation, "operationId"), "request": written, "response": [] })
 }

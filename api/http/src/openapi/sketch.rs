@@ -1,4 +1,5 @@
-//! The description of one operation while it is being built.
+//! Builds the OpenAPI description of one operation. `#[op]` starts a [`Sketch`], and the handler's extractors and return type
+//! each add their part.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -22,6 +23,9 @@ use crate::table::Columns;
 
 /// Name of the only security scheme.
 pub(crate) const BEARER: &str = "bearer";
+
+/// The extension of an operation that has the code of its permission, such as `cases.write`.
+pub(super) const PERMISSION: &str = "x-permission";
 
 /// Error statuses that every operation can return.
 const ALWAYS: [u16; 5] = [400, 406, 429, 500, 503];
@@ -206,7 +210,8 @@ impl Sketch {
         }
         let page = Content::new(Some(RefOr::Ref(Ref::from_schema_name(&name))));
         self.answer_with(200, &about, &["Link"], "application/json", page.clone());
-        // The table has the schema of the page: with that of a text, generated clients would return "a page or a text".
+        // CSV is given the same schema as JSON. With a string schema, generated clients would return a union of a page and a
+        // string.
         self.table(page, &columns.names());
     }
 
@@ -290,8 +295,11 @@ impl Sketch {
             operation = operation.parameter(parameter);
         }
         let mut operation = operation.build();
-        operation.extensions =
-            Some(Extensions::builder().add("x-status", json!(self.status)).build());
+        let mut extensions = Extensions::builder().add("x-status", json!(self.status));
+        if let Some(permission) = self.scope {
+            extensions = extensions.add(PERMISSION, permission);
+        }
+        operation.extensions = Some(extensions.build());
         let mut paths = Paths::new();
         paths.paths.insert(path.to_owned(), PathItem::new(method, operation));
         paths

@@ -1,4 +1,4 @@
-//! The core operations: their marks in the API description, and a description that has only them.
+//! Marks the core operations, which a first front end needs, and builds a smaller API description with only those.
 
 use std::collections::BTreeSet;
 
@@ -35,7 +35,7 @@ pub fn core_only(mut document: Value) -> Value {
     only(document, |operation| operation.get(CORE).is_some())
 }
 
-/// Some operations, with only the tags, errors and schemas that they need.
+/// Keeps only the chosen operations, with the tags, errors and schemas that they need.
 pub(super) fn only(mut document: Value, is_kept: fn(&Value) -> bool) -> Value {
     for item in members_mut(document.get_mut("paths")).filter_map(Value::as_object_mut) {
         item.retain(|_, operation| is_kept(operation));

@@ -6,9 +6,10 @@ use permanence_service::config::Auth;
 use serde_json::{Map, Value, json};
 
 use super::downgrade::v3_0;
+use super::sketch::PERMISSION;
 use super::{list_mut, members, set};
 
-/// Members of a schema that 2.0 has too.
+/// The JSON Schema keywords that Swagger 2.0 supports.
 const IN_2_0: [&str; 18] = [
     "$ref",
     "additionalProperties",
@@ -54,8 +55,9 @@ pub fn v2_0(document: &Value) -> Value {
     let mut paths = Map::new();
     for (path, item) in source["paths"].as_object().into_iter().flatten() {
         let operations = METHODS.iter().filter_map(|method| Some((*method, item.get(*method)?)));
-        let converted = operations
-            .map(|(method, said)| (method.to_owned(), operation(said, source, &definitions)));
+        let converted = operations.map(|(method, original)| {
+            (method.to_owned(), operation(original, source, &definitions))
+        });
         let mut item = Value::Object(converted.collect());
         if item.pointer("/post/operationId").is_some_and(|id| id == "createWebhook") {
             trigger(&mut item, &definitions);
@@ -132,24 +134,27 @@ fn trigger(item: &mut Value, definitions: &Map<String, Value>) {
     }
 }
 
-fn operation(said: &Value, source: &Value, definitions: &Map<String, Value>) -> Value {
-    let parameters = said["parameters"].as_array().into_iter().flatten();
+fn operation(original: &Value, source: &Value, definitions: &Map<String, Value>) -> Value {
+    let parameters = original["parameters"].as_array().into_iter().flatten();
     let mut parameters: Vec<Value> = parameters.map(|one| parameter(one, source)).collect();
-    if let Some(schema) = json_schema(&said["requestBody"]) {
+    if let Some(schema) = json_schema(&original["requestBody"]) {
         parameters.push(
             json!({ "name": "body", "in": "body", "required": true, "schema": schema_2_0(schema) }),
         );
     }
     let mut short = json!({
-        "operationId": said["operationId"], "summary": said["summary"], "description": said["description"],
-        "tags": said["tags"],
+        "operationId": original["operationId"], "summary": original["summary"], "description": original["description"],
+        "tags": original["tags"],
     });
-    if said["security"].as_array().is_none_or(Vec::is_empty) {
+    if original["security"].as_array().is_none_or(Vec::is_empty) {
         set(&mut short, "security", json!([]));
+    }
+    if let Some(permission) = original.get(PERMISSION) {
+        set(&mut short, PERMISSION, permission.clone());
     }
     let mut responses = Map::new();
     let mut files: Vec<&String> = Vec::new();
-    let all = said["responses"].as_object().into_iter().flatten();
+    let all = original["responses"].as_object().into_iter().flatten();
     for (status, one) in all.filter(|(status, _)| status.starts_with('2')) {
         responses.insert(status.clone(), response(one, definitions));
         if json_schema(one).is_none() {
@@ -163,7 +168,7 @@ fn operation(said: &Value, source: &Value, definitions: &Map<String, Value>) -> 
     if !files.is_empty() {
         set(&mut short, "produces", json!(files));
     }
-    // A flow can send only the headers that are parameters.
+    // A Power Automate flow can send only declared headers, so `Accept` is declared for choosing the type of file.
     if let [usual, _, ..] = files.as_slice() {
         parameters.push(json!({
             "name": "Accept", "in": "header", "description": "Format of the file.", "type": "string",
@@ -176,15 +181,15 @@ fn operation(said: &Value, source: &Value, definitions: &Map<String, Value>) -> 
 }
 
 /// A response, with the headers that a later step of a flow needs.
-fn response(said: &Value, definitions: &Map<String, Value>) -> Value {
-    // The further paragraphs are about tables.
-    let about = said["description"].as_str().and_then(|text| text.split("\n\n").next());
+fn response(original: &Value, definitions: &Map<String, Value>) -> Value {
+    // Only the first paragraph is kept, because the others are about CSV.
+    let about = original["description"].as_str().and_then(|text| text.split("\n\n").next());
     let mut short = json!({ "description": about });
-    let file = || said.get("content").map(|_| json!({ "type": "string", "format": "binary" }));
-    if let Some(schema) = json_schema(said).map(schema_2_0).or_else(file) {
+    let file = || original.get("content").map(|_| json!({ "type": "string", "format": "binary" }));
+    if let Some(schema) = json_schema(original).map(schema_2_0).or_else(file) {
         set(&mut short, "schema", fitted(schema, definitions));
     }
-    let headers = said["headers"].as_object().into_iter().flatten();
+    let headers = original["headers"].as_object().into_iter().flatten();
     let headers: Map<String, Value> = headers
         .filter(|(name, _)| *name != "X-Request-ID")
         .map(|(name, one)| {
@@ -197,7 +202,7 @@ fn response(said: &Value, definitions: &Map<String, Value>) -> Value {
     short
 }
 
-/// A schema as it is, or without its deepest members if it is too large. A flow can still read them by name.
+/// Removes the deepest members of a schema that is too large for a connector. A flow can still read them by name.
 fn fitted(schema: Value, definitions: &Map<String, Value>) -> Value {
     let fitting = (1..=MAX_DEPTH).rev().find_map(|depth| {
         let mut shallow = schema.clone();
@@ -240,21 +245,21 @@ fn json_schema(holder: &Value) -> Option<&Value> {
     content.iter().find(|(kind, _)| kind.ends_with("json"))?.1.get("schema")
 }
 
-/// A parameter: its schema is part of it, without references. A list becomes one of its values, because Power Apps refuses a
-/// connector with a list as a parameter.
-fn parameter(said: &Value, source: &Value) -> Value {
-    let schema = resolved(&said["schema"], source);
+/// Converts a parameter. In Swagger 2.0 its schema is inline and has no references. A list is described as a single value,
+/// because Power Apps refuses a connector with a list as a parameter.
+fn parameter(original: &Value, source: &Value) -> Value {
+    let schema = resolved(&original["schema"], source);
     let mut flat = match schema_2_0(schema.get("items").map_or(schema, |one| resolved(one, source)))
     {
         Value::Object(schema) => schema,
         _ => Map::new(),
     };
     for name in ["name", "in", "required"] {
-        if let Some(value) = said.get(name) {
+        if let Some(value) = original.get(name) {
             flat.insert(name.to_owned(), value.clone());
         }
     }
-    if let Some(about) = said["description"].as_str() {
+    if let Some(about) = original["description"].as_str() {
         let about = about.replace('\n', " ").replace(" Repeat the parameter for several.", "");
         flat.insert("description".to_owned(), json!(about));
     }

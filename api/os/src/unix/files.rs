@@ -75,7 +75,7 @@ pub fn create_folder_for_owner(path: &Path) -> io::Result<()> {
     })
 }
 
-/// The same for an empty file.
+/// Like [`create_folder_for_owner`], for an empty file.
 pub fn create_file_for_owner(path: &Path) -> io::Result<()> {
     let flags = OFlags::CREATE | OFlags::EXCL | OFlags::CLOEXEC;
     create_for_owner(path, |folder, name| openat(folder, name, flags, Mode::RUSR | Mode::WUSR))
@@ -101,7 +101,7 @@ fn create_for_owner(
     }
 }
 
-/// The file to which a path leads.
+/// The identity of the file at a path.
 pub fn id_at(path: &Path) -> io::Result<FileId> {
     path.metadata().map(|file| id_in(&file))
 }
@@ -115,7 +115,7 @@ fn id_in(file: &Metadata) -> FileId {
     FileId { device: file.dev(), number: file.ino() }
 }
 
-/// A value that differs after each change of the file.
+/// A value that changes whenever the file is changed.
 pub fn change_stamp(file: &Metadata) -> (i64, i64) {
     (file.ctime(), file.ctime_nsec())
 }

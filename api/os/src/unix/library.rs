@@ -119,7 +119,7 @@ impl Platform {
         }
     }
 
-    /// Sets the limit from outside, so that a library cannot miss it.
+    /// Limits the processor time of a child process. The parent sets it, so that the library in the child cannot evade it.
     #[cfg_attr(not(target_os = "linux"), expect(unused_variables, reason = "only Linux can"))]
     pub fn limit_processor_time(self, process: &Child, seconds: u64) -> Result<()> {
         match self {

@@ -11,7 +11,8 @@ use rustix::process::{Pid, Resource, Rlimit, prlimit};
 
 use super::library::Loadable;
 
-/// Needs no permission to read the folder. Together with `NOFOLLOW` it opens a link itself.
+/// `O_PATH` needs no permission to read the folder. Together with `NOFOLLOW` it opens a symbolic link itself instead of its
+/// target.
 pub const FOLDER_FLAGS: OFlags = OFlags::PATH;
 
 /// The value in the C libraries of Linux; `libloading` does not define it.
@@ -27,8 +28,8 @@ pub fn sealed_file(name: &str, content: &mut impl Read) -> Result<File> {
     Ok(file)
 }
 
-/// Names the open file, which then stays open: the dynamic linker identifies libraries by the name used to open them, so a
-/// reused number would return the library that had it before.
+/// Gives the dynamic linker a path to the open file. The descriptor is never closed: the linker identifies libraries by their
+/// path, so a reused descriptor number would return the earlier library.
 pub fn loadable(library: OwnedFd) -> Loadable {
     let path = format!("/proc/self/fd/{}", library.into_raw_fd()).into();
     Loadable { path, flags: RTLD_NODELETE, _folder: None }

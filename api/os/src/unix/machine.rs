@@ -1,6 +1,6 @@
 //! The machine, and the memory of this process.
 
-/// Empty if the machine has none, as a container.
+/// The machine's id; empty if it has none, as in a container.
 pub fn id() -> String {
     std::fs::read_to_string("/etc/machine-id").unwrap_or_default()
 }
@@ -10,8 +10,8 @@ pub fn user() -> Option<u32> {
     Some(rustix::process::geteuid().as_raw())
 }
 
-/// The resident memory without mapped files, such as the program and an SQLite database: the kernel drops those by itself.
-/// Only Linux tells it.
+/// The resident memory without mapped files, such as the program and an SQLite database, which the kernel frees by itself. `None`
+/// except on Linux.
 pub fn used_memory_kib() -> Option<u64> {
     let status = std::fs::read_to_string("/proc/self/status").ok()?;
     status.split_once("RssAnon:")?.1.split_whitespace().next()?.parse().ok()

@@ -1,4 +1,4 @@
-//! The start of this process, and the processes that it starts for work that may crash.
+//! Starts, limits and ends the child processes that do work which may crash. It also reads the command line of this process.
 
 use std::ffi::OsString;
 use std::fs::File;
@@ -32,7 +32,7 @@ pub fn own_program() -> io::Result<Command> {
     Ok(command)
 }
 
-/// The child inherits no variables, and gets no Ctrl-C.
+/// Isolates a child process: it inherits no environment variables, and does not receive Ctrl-C.
 pub fn isolate(command: &mut Command) -> &mut Command {
     command.env_clear().process_group(0)
 }
@@ -53,8 +53,8 @@ pub fn limit_self(bytes: u64, seconds: u64) -> io::Result<()> {
         let limit = Some(getrlimit(resource).maximum.map_or(limit, |maximum| maximum.min(limit)));
         setrlimit(resource, Rlimit { current: limit, maximum: limit })?;
     }
-    // A service manager sends SIGTERM to all processes of the server. If this one ended, the import would fail and not resume.
-    // Tokio never removes its handler.
+    // SIGTERM is ignored from here on. A service manager sends it to all processes of the server, and if this child ended, its
+    // import would fail instead of resuming. Tokio never removes the handler that it installs.
     let runtime = tokio::runtime::Builder::new_current_thread().enable_io().build()?;
     runtime.block_on(async { signal(SignalKind::terminate()) }).map(drop)
 }

@@ -1,10 +1,10 @@
-//! Signals. Each function takes its signals over at once, and needs a runtime of Tokio.
+//! Waits for signals. Each function installs its handler when it is called, and needs a Tokio runtime.
 
 use std::io;
 
 use tokio::signal::unix::{Signal, SignalKind, signal};
 
-/// Ready at Ctrl-C, or when a service manager stops the process.
+/// Completes at Ctrl-C, or when a service manager stops the process.
 pub fn interrupt() -> io::Result<impl Future<Output = ()> + Send + use<>> {
     let mut interrupt = signal(SignalKind::interrupt())?;
     let mut terminate = signal(SignalKind::terminate())?;
@@ -16,7 +16,7 @@ pub fn interrupt() -> io::Result<impl Future<Output = ()> + Send + use<>> {
     })
 }
 
-/// The same, and when the terminal is closed.
+/// Like [`interrupt`], and also completes when the terminal is closed.
 pub fn stop() -> io::Result<impl Future<Output = ()> + Send + use<>> {
     let (interrupt, mut hangup) = (interrupt()?, signal(SignalKind::hangup())?);
     Ok(async move {

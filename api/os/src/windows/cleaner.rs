@@ -18,8 +18,8 @@ use crate::TEMPORARY_PREFIX;
 /// The only argument with which the program becomes the cleaner.
 pub const COMMAND: &str = "remove-temporary-folders";
 
-/// How long it waits for a virus scanner or a child process to close a file.
-const PATIENCE: Duration = Duration::from_secs(180);
+/// How long the cleaner waits for a virus scanner or a child process to close a file.
+const CLOSE_TIMEOUT: Duration = Duration::from_secs(180);
 const PAUSE: Duration = Duration::from_millis(100);
 
 static CLEANER: Mutex<Option<Child>> = Mutex::new(None);
@@ -37,9 +37,9 @@ pub fn remove_at_end(folder: &Path) -> io::Result<()> {
 fn start() -> io::Result<Child> {
     own_program()?
         .arg(COMMAND)
-        // Neither Ctrl-C nor a closed window ends it.
+        // The cleaner is detached, so that neither Ctrl-C nor a closed window ends it.
         .creation_flags(DETACHED_PROCESS | CREATE_NEW_PROCESS_GROUP)
-        // A working folder cannot be removed.
+        // Windows cannot remove the working folder of a running process.
         .current_dir("/")
         .stdin(Stdio::piped())
         .stdout(Stdio::null())
@@ -54,7 +54,7 @@ pub fn clean() -> bool {
     };
     let lines = io::stdin().lines().map_while(Result::ok);
     let mut folders: Vec<PathBuf> = lines.map(PathBuf::from).filter(is_ours).collect();
-    let deadline = Instant::now() + PATIENCE;
+    let deadline = Instant::now() + CLOSE_TIMEOUT;
     loop {
         folders.retain(|folder| std::fs::remove_dir_all(folder).is_err() && folder.exists());
         if folders.is_empty() || Instant::now() >= deadline {

@@ -1,4 +1,7 @@
-//! Files have no mode here: a new one gets the permissions of its folder. The folder for temporary files is private to its user.
+//! Locks and identities of files on Windows.
+//!
+//! Windows has no file modes: a new file gets the permissions of its folder. The folder for temporary files is private to its
+//! user.
 
 use std::fs::{DirBuilder, File, Metadata, OpenOptions, TryLockError};
 use std::io;
@@ -73,7 +76,7 @@ pub fn id_and_size(file: &File) -> io::Result<(FileId, u64)> {
     checked(unsafe { GetFileInformationByHandle(file.as_raw_handle(), &raw mut about) })?;
     let whole = |high: u32, low: u32| u64::from(high) << 32 | u64::from(low);
     let number = whole(about.nFileIndexHigh, about.nFileIndexLow);
-    // Callers compare files at one path, so the disk is left out. Wine does not name it for every handle.
+    // The volume is left out, because Wine does not report it for every handle. Callers only compare files at the same path.
     let id = FileId { device: 0, number };
     Ok((id, whole(about.nFileSizeHigh, about.nFileSizeLow)))
 }
@@ -86,7 +89,7 @@ pub fn read_at(file: &File, buffer: &mut [u8], position: u64) -> io::Result<usiz
     file.seek_read(buffer, position)
 }
 
-/// Nobody else can read locked bytes, so this locks one that is far beyond the end of the file.
+/// On Windows no other process can read locked bytes, so this locks one byte far beyond the end of the file.
 pub fn try_lock(file: &File) -> Result<(), TryLockError> {
     // SAFETY: the handle is open, and all other arguments are numbers.
     checked(unsafe { LockFile(file.as_raw_handle(), 0, 1 << 30, 1, 0) }).map_err(|cause| {

@@ -1,5 +1,6 @@
-//! A library is loaded where it is: many councils' computers run no code from a temporary folder.
+//! Opens and loads a plugin library on Windows.
 //!
+//! It is loaded from its own path and not from a copy, because many councils' computers run no code from a temporary folder.
 //! While it is open for its checks, no other program can change or rename it.
 
 use std::error::Error as _;
@@ -16,12 +17,12 @@ use windows_sys::Win32::Storage::FileSystem::{FILE_SHARE_READ, GetFinalPathNameB
 
 use crate::{NotOpened, Opened};
 
-/// The longest path of Windows, with its last zero.
+/// The maximum length of a Windows path, including the terminating zero.
 const MAX_PATH_LETTERS: u16 = 1 << 15;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Platform {
-    /// It works in development mode only.
+    /// The only way of loading on Windows. It works in development mode only.
     Portable,
 }
 

@@ -1,4 +1,4 @@
-//! The machine, and the memory of this process.
+//! The Windows counterpart of `unix::machine`. It reads only the name of the machine; users and memory are not inspected.
 
 pub fn id() -> String {
     std::env::var("COMPUTERNAME").unwrap_or_default()

@@ -1,4 +1,4 @@
-//! The start of this process, and the processes that it starts for work that may crash.
+//! Starts, limits and ends the child processes that do work which may crash. It also reads the command line of this process.
 
 use std::ffi::OsString;
 use std::fs::File;
@@ -23,15 +23,15 @@ use super::{checked, cleaner, wildcards};
 
 pub const OTHER_FOLDER: &str = ".";
 
-/// Windows counts processor time in these.
+/// Windows counts processor time in ticks of 100 nanoseconds.
 const TICKS_A_SECOND: i64 = 10_000_000;
 
-/// It does not return in the process that removes temporary folders.
+/// Returns the command line. In the process that only removes temporary folders, this does that work and exits.
 pub fn begin() -> Vec<OsString> {
     if std::env::args_os().skip(1).eq([cleaner::COMMAND]) {
         std::process::exit(i32::from(!cleaner::clean()));
     }
-    // The backslash turns the closing quotation mark into a letter of the path, with the rest of the line.
+    // In `"C:\data\"` the last backslash escapes the closing quotation mark, so the rest of the line becomes part of the path.
     let is_cut = |text: &str| text.matches('"').count() == 1;
     if std::env::args_os().any(|it| is_cut(&it.to_string_lossy())) {
         let tip = "a path in quotation marks must not end with a backslash";

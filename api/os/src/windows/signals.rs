@@ -1,4 +1,4 @@
-//! The events of a console, in place of signals.
+//! Waits for Ctrl-C and other console events, which Windows has in place of signals.
 
 use std::io;
 
@@ -24,7 +24,7 @@ pub fn stop() -> io::Result<impl Future<Output = ()> + Send + use<>> {
     })
 }
 
-/// Windows has no such signal: new rules need a restart.
+/// Requests to reload the rules never arrive, because Windows has no SIGHUP. New rules need a restart.
 #[derive(Debug)]
 pub struct Reloads(());
 

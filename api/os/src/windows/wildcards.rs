@@ -18,11 +18,11 @@ pub fn expand(argument: OsString) -> Vec<OsString> {
 
 fn matching(text: &str) -> Vec<OsString> {
     let options = MatchOptions { case_sensitive: false, ..MatchOptions::new() };
-    // Brackets are ordinary letters in a name.
+    // `[` is escaped, because it is an ordinary character in a file name but special in a glob.
     let found = glob_with(&text.replace('[', "[[]"), options).into_iter().flatten();
     // A folder that cannot be read is passed on, so that the command says so.
     let found = found.map(|path| path.unwrap_or_else(|error| error.path().to_owned()));
-    // Excel keeps such a hidden file beside an open workbook.
+    // Excel keeps a hidden lock file beside an open workbook, which must not match.
     let is_lock =
         |path: &PathBuf| path.file_name().is_some_and(|it| it.to_string_lossy().starts_with("~$"));
     found.filter(|path| !is_lock(path)).map(PathBuf::into_os_string).collect()

@@ -5,7 +5,7 @@ use std::io;
 
 use lopdf::{Dictionary, Document, Object, ObjectId, dictionary};
 
-use super::Part;
+use super::AppendedFile;
 use super::copier::{Copier, reference};
 use super::pages::{lineage, member, of_catalog};
 
@@ -15,12 +15,12 @@ const KINDS: &str = "Text Link FreeText Line Square Circle Polygon PolyLine High
 const MEMBERS: &str = "Subtype Rect Contents M F AP AS Border C OC T CA RC CreationDate Subj IT Name DA Q DS CL BE RD BS LE L \
     IC LL LLE LLO Cap CP CO Vertices QuadPoints InkList MK Rotate OverlayText";
 
-/// The members that a field can have from its ancestors.
+/// The entries that a PDF form field can inherit from its ancestors.
 const OF_FIELDS: [&str; 9] = ["FT", "V", "Ff", "DA", "Q", "Opt", "I", "MaxLen", "TU"];
 
-/// What all fields of a file share.
+/// The defaults that all form fields of a PDF file share.
 pub(super) struct Form {
-    /// The number of the fonts with which values are drawn.
+    /// The object number of the fonts with which the values of fields are drawn.
     fonts: Option<u32>,
     is_undrawn: bool,
 }
@@ -45,7 +45,7 @@ pub(super) fn copy(
     page: ObjectId,
     form: &Form,
     copier: &mut Copier<'_>,
-    part: &mut Part,
+    part: &mut AppendedFile,
 ) -> io::Result<Vec<Object>> {
     let all = file.get_dictionary(page).ok().and_then(|page| member(file, page, b"Annots"));
     let all = all.and_then(|all| all.as_array().ok()).into_iter().flatten();
@@ -104,7 +104,8 @@ fn as_field(file: &Document, old: &Dictionary, new: &mut Dictionary, number: u32
     }
     let flags = member(file, new, b"Ff").and_then(|flags| flags.as_i64().ok()).unwrap_or(0);
     new.set("Ff", flags | 1);
-    // Fields with one name have one value, so the same form for two children would show the answers of one.
+    // Each field gets a unique name. PDF fields with the same name share one value, so the same form for two children would show
+    // the answers of only one.
     new.set("T", Object::string_literal(format!("field{number}")));
     true
 }

@@ -1,4 +1,5 @@
-//! Ends a pack: its contents, the strip below each page, the bookmarks, and the index of its objects.
+//! Finishes the PDF file of a pack: writes its table of contents, the footer strip below each page, the bookmarks and the
+//! cross-reference table.
 
 use std::fs::File;
 use std::io::{self, BufWriter, Seek as _, Write as _};
@@ -9,7 +10,7 @@ use super::super::model::{Document, Text};
 use super::super::pdf::{page_count, unnumbered};
 use super::copier::{Copier, reference};
 use super::pages::{FONT_NAME, READER_NAME, STRIP};
-use super::{CATALOG, Entry, FONT, PAGE_TREE, Pack, Page, Part, READER};
+use super::{AppendedFile, CATALOG, Entry, FONT, PAGE_TREE, Pack, Page, READER};
 
 /// How far the footer of a typeset page is moved down, so that its first two lines are in the strip.
 const LOWERED: f64 = 16.0;
@@ -56,7 +57,8 @@ impl Pack {
 
     fn contents(&self, front: &Document) -> io::Result<Document> {
         let mut length = 1;
-        // The page numbers depend on the length of the contents. Higher numbers never make them shorter.
+        // The page numbers in the contents depend on how many pages the contents take, so repeat until that is stable. It ends,
+        // because higher numbers never make the contents shorter.
         loop {
             let mut next = length + 1;
             let rows = self.parts.iter().map(|(entry, part)| {
@@ -76,7 +78,7 @@ impl Pack {
 }
 
 impl Entry {
-    /// Its row in a table of contents, with the place where it is.
+    /// The entry's row in the table of contents; `place` is its page number.
     #[must_use]
     pub fn row(&self, place: String) -> Vec<Text> {
         let title =
@@ -89,7 +91,8 @@ fn count<T>(items: &[T]) -> i64 {
     i64::try_from(items.len()).unwrap_or(i64::MAX)
 }
 
-/// Writes the footer as a drawing that every page uses. The typesetter makes it, because a name can be in any script.
+/// Writes the footer with the reader's name once, as a drawing that every page refers to. It is typeset like a document, because
+/// a name can be in any script.
 fn reader(footer: &str, copier: &mut Copier<'_>) -> io::Result<()> {
     let blank = Document { footer: footer.to_owned(), ..Document::default() };
     let bytes = unnumbered(&blank).map_err(io::Error::other)?;
@@ -107,7 +110,8 @@ fn reader(footer: &str, copier: &mut Copier<'_>) -> io::Result<()> {
     copier.copy_waiting(&mut file)
 }
 
-/// Draws the strip, and then limits the page's own drawing to its own area. Coming first, it depends on nothing that the page does.
+/// Draws the footer strip, and then clips the page's own drawing to its original area. It is drawn first, so that the page's
+/// graphics state cannot affect it.
 fn stamp(page: &Page, number: usize, all: usize) -> Stream {
     let written =
         |values: &[f64]| values.iter().map(|value| format!("{value:.4} ")).collect::<String>();
@@ -121,7 +125,7 @@ fn stamp(page: &Page, number: usize, all: usize) -> Stream {
 
 /// Writes the bookmarks of one level, and returns the members that their parent needs.
 fn bookmarks(
-    parts: &[(Entry, Part)],
+    parts: &[(Entry, AppendedFile)],
     parent: u32,
     is_top: bool,
     copier: &mut Copier<'_>,
@@ -148,7 +152,7 @@ fn bookmarks(
     }))
 }
 
-fn catalog(parts: &[(Entry, Part)], outline: u32) -> Dictionary {
+fn catalog(parts: &[(Entry, AppendedFile)], outline: u32) -> Dictionary {
     let parts = || parts.iter().map(|(_, part)| part);
     let mut catalog = dictionary! {
         "Type" => "Catalog", "Pages" => reference(PAGE_TREE), "Outlines" => reference(outline),

@@ -1,4 +1,4 @@
-//! Writes objects of one PDF file, and all that they refer to, with the numbers that they have in the pack.
+//! Copies objects from one PDF file into a pack, with all objects that they refer to, and gives them new object numbers.
 
 use std::collections::HashMap;
 use std::io::{self, Write};
@@ -18,7 +18,7 @@ pub(super) struct Copier<'a> {
     written: u64,
     pub(super) places: Vec<(u32, u64)>,
     pub(super) next: u32,
-    /// The number in the pack of each object of the file that has one.
+    /// Maps the id of an object in the source file to its number in the pack.
     pub(super) numbers: HashMap<ObjectId, u32>,
     waiting: Vec<(ObjectId, u32)>,
     /// Whether an object that is needed could not be read.
@@ -40,7 +40,7 @@ impl<'a> Copier<'a> {
         self.next - 1
     }
 
-    /// The number of an object of the file. [`Self::copy_waiting`] writes the object.
+    /// The number in the pack of an object of the source file. [`Self::copy_waiting`] writes the object later.
     pub(super) fn number_of(&mut self, id: ObjectId) -> u32 {
         if let Some(number) = self.numbers.get(&id) {
             return *number;
@@ -78,7 +78,7 @@ impl<'a> Copier<'a> {
     pub(super) fn copy_waiting(&mut self, file: &mut Document) -> io::Result<()> {
         while let Some((id, number)) = self.waiting.pop() {
             let found = file.objects.remove(&id);
-            // A whole file may refer to an object that it does not have, which then means null.
+            // A valid PDF file may refer to an object that it does not have, which then means null.
             let is_listed = matches!(
                 file.reference_table.entries.get(&id.0),
                 Some(XrefEntry::Normal { offset: 1.., .. } | XrefEntry::Compressed { .. })
@@ -112,7 +112,7 @@ impl Write for Copier<'_> {
     }
 }
 
-/// The pages of the file already have their numbers, so a page that is found here is none of them.
+/// Whether an object must not be copied. The file's real pages are numbered in advance, so any other page object is left out too.
 fn is_left_out(members: &Dictionary) -> bool {
     let name = |key: &[u8]| members.get(key).and_then(Object::as_name).unwrap_or_default();
     LEFT_OUT.contains(&name(b"Type"))

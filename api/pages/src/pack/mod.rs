@@ -1,9 +1,10 @@
-//! Documents and other people's PDF files as one PDF file, with contents, bookmarks, page numbers and the name of its reader.
+//! Builds a pack: one PDF file with a sitting's documents and uploaded papers, a table of contents, bookmarks, page numbers and
+//! the name of its reader.
 //!
-//! Each part is written to the file when it is added, so only one is in memory. The server never parses a paper: another
-//! process appends its objects, and reports where they are.
+//! Each part is written to the file when it is added, so only one is in memory. The server never parses an uploaded PDF itself: a
+//! child process appends its objects to the pack, and reports their positions.
 //!
-//! Pages and annotations are rebuilt from allowed entries, because a list of dangerous ones would be incomplete.
+//! Pages and annotations are rebuilt from a list of allowed entries, because a list of dangerous ones would be incomplete.
 
 mod annotations;
 mod closing;
@@ -30,7 +31,7 @@ const FONT: u32 = 4;
 pub enum Omission {
     Encrypted,
     Damaged,
-    /// Reading it needs too much memory or time, or it has too many pages.
+    /// Reading the paper needs too much memory or time, or it has too many pages.
     TooLarge,
 }
 
@@ -50,7 +51,8 @@ pub fn isolate_papers(isolation: Isolation) {
 /// If the disk of this machine fails. Faults in the paper are in the report.
 pub fn append_paper(mut paper: File, pack: File, first: u32) -> io::Result<()> {
     paper.rewind()?;
-    // If `read_to_end` itself found no memory, it would report a fault of this machine.
+    // The memory is allocated first, so that a paper that is too large aborts this process. An error from `read_to_end` would be
+    // reported as a fault of the machine.
     let mut bytes = Vec::with_capacity(paper.metadata()?.len().try_into().unwrap_or(0));
     paper.read_to_end(&mut bytes)?;
     let mut out = BufWriter::new(pack);
@@ -62,16 +64,16 @@ pub fn append_paper(mut paper: File, pack: File, first: u32) -> io::Result<()> {
 
 /// What one PDF file added to the pack.
 #[derive(Debug, Default, Serialize, Deserialize)]
-struct Part {
+struct AppendedFile {
     /// The number of each object, and its distance from the beginning of the part.
     places: Vec<(u32, u64)>,
-    /// The first number that it has not used.
+    /// The first object number that is still free.
     next: u32,
     pages: Vec<Page>,
     fields: Vec<u32>,
-    /// Whether a reader's program has to draw the values of its fields.
+    /// Whether the PDF viewer has to draw the values of form fields.
     has_undrawn_fields: bool,
-    /// Its layers, each with whether it is shown.
+    /// The object numbers of the file's layers, each with whether it is shown.
     layers: Vec<(u32, bool)>,
     had_attachments: bool,
 }
@@ -79,9 +81,9 @@ struct Part {
 #[derive(Debug, Serialize, Deserialize)]
 struct Page {
     number: u32,
-    /// The number of its first content stream, which is written when the page numbers are known.
+    /// The object number of the stream that draws the footer strip. It is written when the page numbers are known.
     stamp: u32,
-    /// From the strip below the page to the page's coordinates.
+    /// The transformation from the coordinates of the footer strip to those of the page.
     matrix: [f64; 6],
     /// The page without the strip: x, y, width and height.
     area: [f64; 4],
@@ -93,7 +95,7 @@ pub struct Entry {
     pub title: String,
     /// A remark in the contents.
     pub note: String,
-    /// Whether it belongs to the last entry that is not nested.
+    /// Whether this entry is indented below the last entry that is not nested.
     pub is_nested: bool,
 }
 
@@ -103,7 +105,7 @@ pub struct Pack {
     file: File,
     places: Vec<(u32, u64)>,
     next: u32,
-    parts: Vec<(Entry, Part)>,
+    parts: Vec<(Entry, AppendedFile)>,
 }
 
 impl Pack {
@@ -147,7 +149,7 @@ impl Pack {
         }
     }
 
-    fn typeset(&mut self, document: &Document) -> io::Result<Part> {
+    fn typeset(&mut self, document: &Document) -> io::Result<AppendedFile> {
         let plain = Document { footer: String::new(), ..document.clone() };
         let bytes = unnumbered(&plain).map_err(io::Error::other)?;
         let start = self.file.stream_position()?;
@@ -160,14 +162,14 @@ impl Pack {
         Ok(part)
     }
 
-    fn adopt(&mut self, start: u64, part: &mut Part) {
+    fn adopt(&mut self, start: u64, part: &mut AppendedFile) {
         let places = std::mem::take(&mut part.places);
         self.places.extend(places.into_iter().map(|(number, at)| (number, start + at)));
         self.next = part.next;
     }
 
-    /// Removes the report from the end of the file.
-    fn take_report(&mut self) -> io::Result<Result<Part, Omission>> {
+    /// Reads the report that [`append_paper`] has written at the end of the file, and removes it.
+    fn take_report(&mut self) -> io::Result<Result<AppendedFile, Omission>> {
         let mut length = [0; 4];
         self.file.seek(SeekFrom::End(-4))?;
         self.file.read_exact(&mut length)?;

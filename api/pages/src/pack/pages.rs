@@ -1,4 +1,5 @@
-//! Copies the pages of a PDF file. Each page is rebuilt from its visual entries, so no other content is copied.
+//! Copies the pages of a PDF file into a pack, and adds a strip for the footer below each. A page is rebuilt from its visual
+//! entries, so no other content is copied.
 
 use std::io::{self, Write};
 
@@ -6,7 +7,7 @@ use lopdf::{DecompressError, Dictionary, Document, Error, Object, ObjectId};
 
 use super::annotations::{self, Form};
 use super::copier::{Copier, reference};
-use super::{FONT, Omission, PAGE_TREE, Page, Part, READER};
+use super::{AppendedFile, FONT, Omission, PAGE_TREE, Page, READER};
 
 const MAX_PAGES: usize = 2_000;
 
@@ -19,7 +20,7 @@ const A4: [f64; 4] = [0.0, 0.0, 595.28, 841.89];
 /// Height of the strip that is added below an A4 page, in points.
 pub(super) const STRIP: f64 = 28.0;
 
-/// The names under which every page knows the reader's name and the font of its number.
+/// The resource names by which each page refers to the drawing of the reader's name, and to the font of the page number.
 pub(super) const READER_NAME: &str = "PackReader";
 pub(super) const FONT_NAME: &str = "PackFont";
 
@@ -27,7 +28,7 @@ pub(super) fn append(
     bytes: Vec<u8>,
     out: &mut dyn Write,
     first: u32,
-) -> io::Result<Result<Part, Omission>> {
+) -> io::Result<Result<AppendedFile, Omission>> {
     let (mut file, ids) = match open(bytes) {
         Ok(opened) => opened,
         Err(omission) => return Ok(Err(omission)),
@@ -40,7 +41,7 @@ pub(super) fn append(
     });
     let numbers: Vec<u32> = ids.iter().map(|_| copier.reserve()).collect();
     copier.numbers.extend(ids.iter().copied().zip(numbers.iter().copied()));
-    let mut part = Part { layers: layers(&file, &mut copier), ..Part::default() };
+    let mut part = AppendedFile { layers: layers(&file, &mut copier), ..AppendedFile::default() };
     part.had_attachments = of_catalog(&file, &[b"Names", b"EmbeddedFiles"]).is_some();
     let form = Form::of(&file, &mut copier)?;
     for (id, number) in ids.into_iter().zip(numbers) {
@@ -64,7 +65,7 @@ pub(super) fn append(
     if copier.has_gaps {
         return Ok(Err(Omission::Damaged));
     }
-    Ok(Ok(Part { places: copier.places, next: copier.next, ..part }))
+    Ok(Ok(AppendedFile { places: copier.places, next: copier.next, ..part }))
 }
 
 fn open(bytes: Vec<u8>) -> Result<(Document, Vec<ObjectId>), Omission> {
@@ -73,7 +74,7 @@ fn open(bytes: Vec<u8>) -> Result<(Document, Vec<ObjectId>), Omission> {
         _ if bytes.windows(8).any(|word| word == b"/Encrypt") => Omission::Encrypted,
         _ => Omission::Damaged,
     })?;
-    // The library removes this member if the file opens without a password.
+    // lopdf removes `Encrypt` if the file opens without a password.
     if file.trailer.has(b"Encrypt") {
         return Err(Omission::Encrypted);
     }
@@ -118,7 +119,7 @@ fn contents(file: &Document, page: ObjectId) -> Option<Vec<ObjectId>> {
     all.iter().map(stream).collect()
 }
 
-/// The resources of a page, with those of its strip added. Pages that shared them still do.
+/// The resources of a page, with those of the footer strip added. Pages that shared their resources still share them.
 fn resources(
     file: &mut Document,
     page: ObjectId,
@@ -138,7 +139,7 @@ fn resources(
     Some(resources)
 }
 
-/// Makes a member a dictionary with an id of its own; `None` if it refers to an object that is missing.
+/// Turns a member into an indirect dictionary, and returns its id; `None` if the member refers to a missing object.
 fn indirect(file: &mut Document, owner: ObjectId, key: &str) -> Option<ObjectId> {
     let members = match file.get_dictionary(owner).ok()?.get(key.as_bytes()) {
         Ok(value) => match file.dereference(value).ok()? {

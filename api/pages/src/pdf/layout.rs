@@ -114,12 +114,12 @@ impl Writer<'_> {
                 if let Some(node) = self.out.nodes.get_mut(node) {
                     node.title = printable(&text.plain());
                 }
-                self.text(text, (MARGIN, USABLE), size, true, node);
+                self.text(text, MARGIN, USABLE, size, true, node);
                 self.space(5.0);
             }
             Block::Paragraph(text) => {
                 let node = self.node(None, Role::Paragraph);
-                self.text(text, (MARGIN, USABLE), SIZE, false, node);
+                self.text(text, MARGIN, USABLE, SIZE, false, node);
                 self.space(7.0);
             }
             Block::List { numbered, entries } => {
@@ -145,7 +145,7 @@ impl Writer<'_> {
         self.need(line_height(SIZE));
         let label = self.label(label, SIZE);
         self.draw(&label, MARGIN + 4.0, self.y, SIZE, mark);
-        self.text(text, (MARGIN + INDENT + 4.0, USABLE - INDENT - 4.0), SIZE, false, body);
+        self.text(text, MARGIN + INDENT + 4.0, USABLE - INDENT - 4.0, SIZE, false, body);
         self.space(2.0);
     }
 
@@ -176,7 +176,7 @@ impl Writer<'_> {
         self.rule(1.0, true);
     }
 
-    /// Repeats the headings at the top of a page, for the eye only.
+    /// Repeats a table's headings at the top of a page. Screen readers skip the repetition.
     fn repeat_head(&mut self, head: &[Text], widths: &[f32]) {
         let lines = self.cells(head, widths, true);
         self.row(usize::MAX, Role::Head, lines, widths, None);
@@ -263,7 +263,7 @@ impl Writer<'_> {
         self.space(6.0);
         self.need(line * 3.0);
         let node = self.node(None, Role::Paragraph);
-        self.text(&Text::bold(title), (MARGIN, USABLE), SIZE, true, node);
+        self.text(&Text::bold(title), MARGIN, USABLE, SIZE, true, node);
         self.space(2.0);
         let table = self.node(None, Role::Table);
         let most = bars.iter().filter_map(|bar| bar.count).max().unwrap_or_default().max(1) as f32;
@@ -313,11 +313,11 @@ impl Writer<'_> {
             x += 2.0 * SIZE + lines::width(&label);
         }
         self.y += line_height(SMALL);
-        self.text(&timeline.text.as_str().into(), (MARGIN, USABLE), SMALL, false, node);
+        self.text(&timeline.text.as_str().into(), MARGIN, USABLE, SMALL, false, node);
         self.space(7.0);
     }
 
-    fn text(&mut self, text: &Text, (x, width): (f32, f32), size: f32, bold: bool, node: usize) {
+    fn text(&mut self, text: &Text, x: f32, width: f32, size: f32, bold: bool, node: usize) {
         for line in self.lines(text, width, size, bold) {
             self.need(line_height(size));
             self.draw(&line, x, self.y, size, node);

@@ -112,10 +112,10 @@ fn left_to_right(clusters: &[Cluster]) -> Vec<KrillaGlyph> {
     glyphs
 }
 
-/// The glyphs and the vowel signs of a text that ends at `end`.
+/// Returns the glyphs and the vowel signs of a right-to-left text that ends at `end`.
 ///
-/// Programs that copy right-to-left text reverse it letter by letter, and so would swap the letters of a ligature.
-/// So the visible glyphs of a cluster stand for its first character, and an empty glyph for each of the others.
+/// PDF viewers reverse such a text character by character when it is copied, which would swap the letters of a ligature. So the
+/// visible glyphs of a cluster are mapped to its first character, and an empty glyph to each of the others.
 fn right_to_left(clusters: &[Cluster], mut end: usize) -> (Vec<KrillaGlyph>, Vec<KrillaGlyph>) {
     let (mut glyphs, mut signs, mut x) = (Vec::new(), Vec::new(), 0.0);
     for cluster in clusters.iter().rev() {

@@ -80,7 +80,7 @@ fn draw(surface: &mut Surface<'_>, mark: &Mark, leaves: &mut [Vec<Identifier>]) 
                 None => ContentTag::Artifact(Artifact::with_kind(ArtifactType::PaginationOther)),
             };
             let id = surface.start_tagged(tag);
-            write(surface, (*x, *baseline), *size, piece);
+            write(surface, *x, *baseline, *size, piece);
             surface.end_tagged();
             if let Some(leaves) = leaves.get_mut(*node) {
                 leaves.push(id);
@@ -108,16 +108,16 @@ fn footer(surface: &mut Surface<'_>, lines: &[Line], number: &[Piece]) {
     let first = HEIGHT - 34.0;
     let mut baseline = first;
     for line in lines {
-        line.iter().for_each(|piece| write(surface, (MARGIN, baseline), SMALL, piece));
+        line.iter().for_each(|piece| write(surface, MARGIN, baseline, SMALL, piece));
         baseline += line_height(SMALL);
     }
     let x = WIDTH - MARGIN - width(number);
-    number.iter().for_each(|piece| write(surface, (x, first), SMALL, piece));
+    number.iter().for_each(|piece| write(surface, x, first, SMALL, piece));
     surface.end_tagged();
 }
 
 /// Writes a piece of the line that begins at `x`.
-fn write(surface: &mut Surface<'_>, (x, baseline): (f32, f32), size: f32, piece: &Piece) {
+fn write(surface: &mut Surface<'_>, x: f32, baseline: f32, size: f32, piece: &Piece) {
     let at = Point::from_xy(x + piece.x, baseline);
     surface.draw_glyphs(at, &piece.glyphs, piece.font.clone(), &piece.text, size, false);
     if !piece.signs.is_empty() {

@@ -23,7 +23,7 @@ pub(super) struct Cluster {
 
 pub(super) struct Shaper {
     fonts: &'static Fonts,
-    /// Making a plan takes longer than shaping a line with it.
+    /// A cache of shaping plans, because making a plan takes longer than shaping a line with it.
     plans: Plans,
     /// Characters that were replaced with [`MARK`].
     pub(super) missing: BTreeSet<char>,
@@ -81,7 +81,8 @@ impl Shaper {
         level: Level,
         previous: Option<&'static OneFont>,
     ) -> Option<(char, &'static OneFont)> {
-        // An accent or a joiner only works in the font of its letter, and a name reads as one with its spaces.
+        // An accent or a joiner must use the font of its letter. So must a space in right-to-left text, so that a name stays one
+        // run.
         let follows = level.is_rtl() && c == ' '
             || !c.is_ascii() && matches!(bidi_class(c), BidiClass::NSM | BidiClass::BN);
         let kept = previous.filter(|font| follows && font.has(c));
@@ -104,7 +105,7 @@ pub(super) fn printable(text: &str) -> String {
         '\u{FFFE}' | '\u{FFFF}' => None,
         // The bullets of Word's lists, which only its own symbol fonts have.
         '\u{F076}' | '\u{F0A7}' | '\u{F0B7}' | '\u{F0D8}' => Some('•'),
-        // The tick and the cross of telephones, which only coloured fonts have.
+        // The tick and cross emoji, which only colour fonts have.
         '✅' => Some('✔'),
         '❌' => Some('✘'),
         // The tick and the arrow of Word's symbol fonts.

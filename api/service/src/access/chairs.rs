@@ -1,5 +1,7 @@
-//! The business of the role `panel_chair`: the panels that a person is appointed to chair, and the sittings that
-//! they chaired. The role alone gives none.
+//! Limits a caller with the role `panel_chair` to their own *business*: the panels that they are appointed to chair, the sittings
+//! that they chaired, and the cases heard there.
+//!
+//! The role in a token opens no case by itself. `store_chairs.rs` loads the business from appointments and attendance lists.
 
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -15,19 +17,19 @@ use crate::records::Attendance;
 use crate::rights::{Reach, Right, Role, reach};
 use crate::{CouncilContext, Fault, ServiceError, Services};
 
-/// How long after a sitting its chair keeps it, whether or not its minutes are approved.
+/// How long after a sitting its chair still has access to it, whether or not its minutes are approved.
 pub const CHAIRING_LASTS: Days = Days::new(84);
 
-/// The names of the shared vocabulary for the chair. The chair also speaks for the panel as a whole.
+/// The codes by which rulebooks refer to the chair. `panel` is among them, because the chair acts for the panel as a whole.
 pub const THE_CHAIR: [&str; 3] = [PANEL_CHAIR, "chair", "panel"];
 
-/// Whether a task, a rule or a decision with this code is that of the person in the chair, whatever their post.
+/// Whether this code of a post, in a task, a rule or a decision, means the person in the chair.
 #[must_use]
 pub fn means_the_chair(code: &str) -> bool {
     THE_CHAIR.contains(&code)
 }
 
-/// The posts that can chair each panel. Every check of whether a post is a chair asks here.
+/// For each panel, the posts whose holders can chair it.
 #[derive(Debug, Clone, Default)]
 pub struct ChairPosts(BTreeMap<String, BTreeSet<String>>);
 
@@ -49,8 +51,8 @@ impl ChairPosts {
         Self::is_general(post) || self.0.get(panel).is_some_and(|posts| posts.contains(post))
     }
 
-    /// Whether an entry of an attendance list is that of a person who can chair the panel, or has the post that the list declares
-    /// to be the chair. A policy may name no such post.
+    /// Whether an attendance entry is that of a present member or substitute who can chair the panel. `declared` is the post that
+    /// the attendance list names as the chair, for policies that name none.
     #[must_use]
     pub fn seats(&self, panel: &str, declared: Option<&str>, entry: &Attendance) -> bool {
         let mut posts = entry.substitute_for.iter().chain([&entry.role]);
@@ -65,7 +67,8 @@ impl ChairPosts {
         Self::is_general(post) || self.0.values().any(|posts| posts.contains(post))
     }
 
-    /// Whether a post exists only to chair, such as `vice_chair`. An appointment to it counts only on its own panel.
+    /// Whether the name of a post ends in `chair`, as `vice_chair` does. An appointment to such a post counts only on its own
+    /// panel.
     #[must_use]
     pub fn is_general(post: &str) -> bool {
         post.rsplit('_').next() == Some("chair")
@@ -82,38 +85,38 @@ impl Services {
     }
 }
 
-/// One reason for which something is a chair's business.
+/// A panel, sitting or case to which one chair has access, with the period of that access.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Business<T> {
     pub person: String,
     pub of: T,
-    /// The last day; `None` until the records have a reason for an end.
+    /// The last day; `None` while no end is known.
     pub to: Option<NaiveDate>,
 }
 
-/// The business of a council's chairs today.
+/// The panels, sittings and cases to which the chairs of a council have access today.
 #[derive(Debug, Clone, Default)]
 pub struct Chairs {
     /// The appointments that hold today.
     pub panels: Vec<Business<String>>,
     pub sittings: Vec<Business<SittingId>>,
-    /// Each with the sitting that hears it, unless the reason is a decision outside panel.
+    /// The cases, each with the sitting that hears it. The sitting is `None` if the chair made a decision outside panel.
     pub cases: Vec<Business<(CaseId, Option<SittingId>)>>,
     pub(super) stood_down: Vec<StoodDown>,
-    /// The sittings with a closed case that their chairs no longer see. No chair can approve those minutes.
+    /// The sittings that heard a case which has since closed and is hidden from the chair. No chair can approve their minutes.
     pub incomplete: BTreeSet<SittingId>,
 }
 
-/// The business of one chair.
+/// The panels, sittings and cases to which one chair has access.
 #[derive(Debug, Clone, Default)]
 pub struct Chairing {
-    /// Those that they are appointed to chair.
+    /// The panels that this person is appointed to chair.
     panels: BTreeSet<String>,
     pub sittings: BTreeSet<SittingId>,
     pub(super) cases: BTreeSet<CaseId>,
-    /// The children for whom they stood down.
+    /// The cases for which this person stood down because of a conflict of interest.
     pub stood_down: Vec<CaseId>,
-    /// As in [`Chairs`].
+    /// The sittings whose minutes no chair can approve, because a case that was heard there has closed.
     pub incomplete: BTreeSet<SittingId>,
 }
 
@@ -141,7 +144,8 @@ impl Chairs {
         self.stood_down.iter().any(|it| it.is_of(person, case_id))
     }
 
-    /// Whether a record of a case, or else of a sitting or the council, is this person's business; without a person, any chair's.
+    /// Whether a chair has access to a record; any chair if `person` is `None`. The record's case decides, or its sitting if it
+    /// has no case.
     #[must_use]
     pub fn has(
         &self,
@@ -178,13 +182,14 @@ impl Chairing {
         self.is_appointed_to(panel).then_some(()).ok_or_else(|| not_in_the_chair("/panel"))
     }
 
-    /// Whether they are appointed to chair a panel today.
+    /// Whether this person is appointed to chair a panel today.
     #[must_use]
     pub fn is_in_office(&self) -> bool {
         !self.panels.is_empty()
     }
 
-    /// What the role covers. The weekly list has names, so it needs an appointment.
+    /// The cases that a permission covers for this chair. The weekly list and reports cover the whole council only during an
+    /// appointment, because they name children.
     pub(super) fn reach(&self, right: Right) -> Reach {
         let widest = reach(Role::PanelChair, right);
         match right {
@@ -208,7 +213,7 @@ pub fn not_in_the_chair(pointer: &str) -> ServiceError {
     ServiceError::invalid(pointer, "post_not_held", message)
 }
 
-/// Refuses a request that changes someone's authority with these fields, if the caller manages the panel only as its chair.
+/// Refuses a request that sets these fields, which give someone authority, if the caller has `panel.manage` only as a chair.
 pub fn check_authority(context: &CouncilContext, pointers: &[&str]) -> Result<(), ServiceError> {
     if pointers.is_empty() || !context.caller.rights.manages_only_as_chair() {
         return Ok(());

@@ -1,7 +1,9 @@
-//! The dated list of who may open a case because of their work on it: person, case, post, first and last day.
+//! *Claims*: the reasons for which a person may open a case because of their work on it. (They are unrelated to the claims of a
+//! token.)
 //!
-//! It is derived from the people of cases, attendance lists and appointments, so it follows their corrections. A restriction or an
-//! exclusion can still hide the case: see [`super::readers`].
+//! A claim comes from a post on the case, or from a *seat*: membership of a sitting that hears the case. Claims are not stored,
+//! but derived from the people of cases, attendance lists and appointments, so they follow corrections of these. A restriction or
+//! an exclusion can still hide the case: see [`super::readers`].
 
 use chrono::{Days, NaiveDate};
 use permanence_core::contract::code::{SOCIAL_WORKER, TEAM_MANAGER};
@@ -13,7 +15,8 @@ use crate::records::Case;
 use crate::signs::moves::Moves;
 use crate::{Caller, ServiceError};
 
-/// How long after a sitting its seats open the cases: time enough for the minutes, the letters and a correction.
+/// How long after a sitting its members can open the cases that it heard: time enough for the minutes, the letters and a
+/// correction.
 pub const SEAT_LASTS: Days = Days::new(42);
 
 /// One reason for which a person may open a case.
@@ -22,14 +25,14 @@ pub struct Claim {
     pub person: String,
     pub case_id: CaseId,
     pub post: String,
-    /// The sitting of a seat; `None` if the case names the person.
+    /// The sitting at which the person hears the case; `None` if the claim comes from a post on the case.
     pub sitting_id: Option<SittingId>,
-    /// Whether a seat follows from attending for another child.
+    /// Whether the person attends the sitting only for another child.
     pub is_for_other_child: bool,
-    /// Whether the person has the post while they cover for its holder.
+    /// Whether the person has the post only as cover for its absent holder.
     pub is_cover: bool,
     pub from: Option<NaiveDate>,
-    /// The last day; `None` until the records have a reason for an end.
+    /// The last day; `None` while no end is known.
     pub to: Option<NaiveDate>,
 }
 
@@ -44,7 +47,7 @@ impl Claim {
     }
 }
 
-/// The claims of the staff whom a case names. That of the social worker ends only with the next allocation.
+/// The claims of the staff whom a case names. The social worker's claim ends only when the case is allocated to someone else.
 pub(super) fn of_named(
     case_id: CaseId,
     worker: Option<&String>,
@@ -72,13 +75,14 @@ pub(super) fn of_named(
     worker.map(|it| claim(it, SOCIAL_WORKER)).into_iter().chain(others).collect()
 }
 
-/// Whether a caller has a case in their scope only through a seat, a loan, or a post other than its worker's or manager's.
+/// Whether a caller can open a case although they are neither its worker nor its manager: only through a sitting, a loan or
+/// another post on the case.
 #[must_use]
 pub fn is_only_named(caller: &Caller, case: &Case, today: NaiveDate) -> bool {
     !allocates(caller, case, today) && !caller.access.covering.has(case.id, SOCIAL_WORKER)
 }
 
-/// Whether a caller's role covers a case, or they manage it, also as cover.
+/// Whether a caller may allocate a case: their role covers it, or they are its manager or cover for its manager.
 fn allocates(caller: &Caller, case: &Case, today: NaiveDate) -> bool {
     allocates_in_own_right(caller, case, today) || caller.access.covering.has(case.id, TEAM_MANAGER)
 }
@@ -91,7 +95,8 @@ fn allocates_in_own_right(caller: &Caller, case: &Case, today: NaiveDate) -> boo
         || case_people::staff_in_role(case, TEAM_MANAGER, today).contains(&caller.actor.id)
 }
 
-/// Rejects a change with which a worker's cover would pass a case on, or any cover would keep it after the cover has ended.
+/// Limits a colleague who covers for someone on leave: they may not name themselves to keep the case after the cover ends, and
+/// only a manager's cover may allocate it to someone else.
 pub fn refuse_handover(
     caller: &Caller,
     before: &Case,
@@ -118,7 +123,8 @@ pub fn refuse_handover(
     Err(ServiceError::invalid("", "post_not_held", message))
 }
 
-/// Rejects a change that decides whether the child is in care, or who works with them, from a caller who is only named.
+/// Returns an error if [`is_only_named`] holds. Call it before a change to whether the child is in care, or to who works with
+/// them.
 pub fn refuse_only_named(
     caller: &Caller,
     case: &Case,

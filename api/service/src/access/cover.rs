@@ -1,4 +1,6 @@
-//! Cover for leave: which posts a colleague takes over on which case. The holders of a post and a caller's scope both ask here.
+//! Cover for leave: decides which of an absent person's posts a colleague takes over on which case.
+//!
+//! Both the caller's scope and the look-up of who holds a post use this rule.
 
 use std::sync::Arc;
 
@@ -17,7 +19,7 @@ pub struct CoverPeriod {
     /// The user id of the colleague.
     #[serde(rename = "coveredBy")]
     pub by: String,
-    /// `None` if it began when it was arranged.
+    /// The first day; `None` if the cover began as soon as it was arranged.
     #[serde(rename = "coveredFrom")]
     pub from: Option<NaiveDate>,
     #[serde(rename = "coveredUntil")]
@@ -58,8 +60,8 @@ impl CoverPeriod {
 }
 
 impl Cover {
-    /// Whether the colleague has a post on a case, which names these people in it. Cover gives no post on a restricted case, and
-    /// no second post to the child's own worker.
+    /// Whether this cover gives the colleague a post on a case; `named` are the people whom the case names in that post. Cover
+    /// gives no post on a restricted case, and no second post to the child's own worker.
     #[must_use]
     pub fn gives(&self, post: &str, named: &[String], case: Allocation<'_>, on: NaiveDate) -> bool {
         let manages =
@@ -86,7 +88,7 @@ impl Covering {
         self.0.iter().any(|it| it.0 == case_id && it.1 == post)
     }
 
-    /// The same with the cover among these claims.
+    /// Adds the cases and posts that these claims give as cover.
     pub(super) fn and(&self, claims: &[Claim]) -> Self {
         let own = claims.iter().filter(|it| it.is_cover).filter_map(|claim| {
             let post = [SOCIAL_WORKER, TEAM_MANAGER].into_iter().find(|it| *it == claim.post)?;

@@ -1,5 +1,7 @@
-//! Works out the scope of a caller: the cases that their roles and claims cover, without those that a restriction or an exclusion
-//! hides.
+//! Works out the scope of a caller: the cases that their roles and their [`claims`] cover, without those that a restriction or an
+//! exclusion hides.
+//!
+//! [`Limits::of`] loads all that this depends on, once for each request.
 
 pub mod chairs;
 pub mod claims;
@@ -33,7 +35,7 @@ use self::record::Loan;
 use self::sealed::Sealed;
 use self::store::{case_ids_within, excluded_case_ids, remaining_cases};
 use self::store_chairs::{BusinessOf, chairs};
-use self::store_claims::{OfPerson, claims_of_person, sitting_of_record, still_heard};
+use self::store_claims::{PersonClaimsFilter, claims_of_person, sitting_of_record, still_heard};
 use self::store_readers::{access_list_of, has_left};
 use crate::records::Case;
 use crate::rights::{Principal, Reach, Right, Role, reach};
@@ -41,36 +43,38 @@ use crate::{ServiceError, Services};
 
 pub use of_caller::CallerAccess;
 
-/// The limits of one caller in one operation.
+/// What widens or narrows the cases of one caller in one operation, beyond their roles.
 #[derive(Debug, Clone, Default)]
 pub struct Limits {
-    /// Cases that no role of the caller covers.
+    /// The cases that are hidden from the caller, whatever their roles.
     pub hidden: Vec<CaseId>,
-    /// Those that hold today.
+    /// The caller's claims that are valid today.
     claims: Vec<Claim>,
-    /// The cases that the caller heard at the sitting which the request is about. They keep its papers and minutes.
+    /// The cases that the caller heard at the sitting which the request is about. The caller keeps access to that sitting's
+    /// papers and minutes.
     heard: Vec<CaseId>,
-    /// The children whom a chair's weekly list lacks, because they stood down and have no other way to the case.
+    /// The cases that are left out of a chair's weekly list, because the chair stood down for them and has no other access to
+    /// them.
     stood_down: Vec<CaseId>,
-    /// A person who has left has no case in their scope.
+    /// Whether the caller has left the council, and so has no case in their scope.
     pub has_left: bool,
     pub sealed: Vec<Sealed>,
     /// The hidden cases that the caller's roles would cover.
     pub omitted: Vec<CaseId>,
-    /// The restricted cases that they can read and not change.
+    /// The restricted cases that the caller can read but not change.
     pub read_only: Vec<CaseId>,
     lent: Vec<(CaseId, Loan)>,
     /// `None` unless the caller is a chair whose role does not cover every case.
     pub chairing: Option<Arc<Chairing>>,
     /// The sitting that the request is about, if the scope depends on it.
     pub sitting_id: Option<SittingId>,
-    /// The list that they were made from, if the permission needs one.
+    /// The rows about restricted cases from which these limits were computed; `None` if the permission is not about children.
     pub list: Option<AccessList>,
 }
 
 impl Limits {
-    /// Reads them for an operation that needs this permission. `about` is the record in its path. `list` is the caller's, if the request
-    /// has read it already.
+    /// Loads the caller's limits for an operation that needs this permission. `about` is the record in the request's path. `list`
+    /// is the caller's [`AccessList`], if the request has already loaded it.
     pub fn of<'a>(
         services: &'a Services,
         council: &'a CouncilCode,
@@ -85,7 +89,7 @@ impl Limits {
                 ..Self::default()
             };
             let (now, person, today) = (services.now(), &principal.subject, services.today());
-            // A system is not a person, even if a person's record has its id.
+            // A client system never counts as having left, even if a person's record has the same user id.
             let can_leave = !principal.roles.contains(&Role::IntegrationClient);
             if !right.is_about_children() && right != Right::AccessManage {
                 let read = async |conn: &mut Conn| has_left(conn, council, person, today).await;
@@ -107,7 +111,7 @@ impl Limits {
                     None => access_list_of(conn, council, person, today).await?,
                 };
                 let Withheld { hidden, sealed, has_left, read_only, lent } =
-                    withheld_by(conn, council, (person, &list), now, [ways, changing]).await?;
+                    withheld_by(conn, council, person, &list, now, ways, changing).await?;
                 let has_left = has_left && can_leave;
                 if right == Right::AccessManage {
                     let hidden = excluded_case_ids(conn, council, person, now).await?;
@@ -132,7 +136,7 @@ impl Limits {
                         Some(id) => sitting_of_record(conn, council, id).await?,
                         None => None,
                     };
-                    let wanted = OfPerson { person, posts, seats, sitting_id };
+                    let wanted = PersonClaimsFilter { person, posts, seats, sitting_id };
                     limits.claims =
                         Box::pin(claims_of_person(conn, council, wanted, today)).await?;
                     let there = limits
@@ -157,14 +161,14 @@ impl Limits {
         })
     }
 
-    /// What the caller's roles cover for a permission.
+    /// Which cases the caller's roles cover for a permission.
     #[must_use]
     pub fn reach(&self, principal: &Principal, right: Right) -> Reach {
         let Some(chairing) = &self.chairing else { return principal.reach(right) };
         chairing.reach(right).and(of_other_roles(principal, right))
     }
 
-    /// The same for every permission.
+    /// [`Self::reach`] for every permission.
     #[must_use]
     pub fn reaches(&self, principal: &Principal) -> Vec<(Right, Reach)> {
         match self.chairing {
@@ -193,7 +197,7 @@ impl Limits {
         let counts = |it: &&Claim| if it.sitting_id.is_some() { has_seats } else { reach.own };
         let mut cases: Vec<CaseId> =
             self.claims.iter().filter(counts).map(|it| it.case_id).collect();
-        // A chair's seat that has ended keeps no legal advice.
+        // A chair loses access to legal advice when their access through the sitting ends.
         let keeps_advice = right == Right::PrivilegedRead && self.chairing.is_none();
         if has_seats && (right == Right::PanelRead || keeps_advice) {
             cases.extend(&self.heard);
@@ -213,20 +217,20 @@ impl Limits {
         }
     }
 
-    /// The same without what the caller keeps from a seat that has ended.
+    /// Removes the cases that the caller can only see because they heard them at a past sitting.
     #[must_use]
     pub fn without_past_seats(self) -> Self {
         Self { heard: Vec::new(), ..self }
     }
 
-    /// Hides the whole case of these sealed records.
+    /// Hides each case whose sealed records the response would show.
     pub fn hide_sealed(&mut self, is_shown: impl Fn(&Sealed) -> bool) {
         let ids = self.sealed.iter().filter(|it| is_shown(it)).map(|it| it.case_id);
         self.hidden.extend(ids.clone());
         self.omitted.extend(ids);
     }
 
-    /// Takes the children for whom a chair stood down from the weekly list, which otherwise has the whole council.
+    /// Removes the children for whom a chair stood down from their weekly list, which otherwise covers the whole council.
     async fn stand_down(
         &mut self,
         conn: &mut Conn,
@@ -247,7 +251,8 @@ impl Limits {
         Ok(())
     }
 
-    /// A duplicate keeps the people of the day of its merge, so it is hidden unless the scope has the remaining case.
+    /// Hides each merged duplicate whose remaining case is outside the scope. A duplicate still names the staff of the day of its
+    /// merge, who may have lost access since.
     async fn narrow(
         &mut self,
         conn: &mut Conn,
@@ -266,13 +271,14 @@ impl Limits {
     }
 }
 
-/// What the roles of a chair cover apart from that one.
+/// Which cases the caller's roles other than `panel_chair` cover for a permission.
 fn of_other_roles(principal: &Principal, right: Right) -> Reach {
     let others = principal.roles.iter().filter(|it| **it != Role::PanelChair);
     others.fold(Reach::NONE, |all, role| all.and(reach(*role, right)))
 }
 
-/// The business of a caller who is a chair. A head of service has every permission of a chair.
+/// Loads the business of a caller who is a chair. A head of service is not limited by it, because that role has every permission
+/// of a chair.
 async fn chairing(
     services: &Services,
     council: &CouncilCode,
@@ -291,7 +297,7 @@ async fn chairing(
     Ok(Some(Arc::new(Box::pin(services.store.read(read)).await?.of(person))))
 }
 
-/// The limits that a caller has as a chair, in the first of their councils in which they are appointed, or else in the last.
+/// The caller's limits as a chair. Of several councils, the first in which they are appointed is used, or else the last.
 pub async fn of_chair(services: &Services, principal: &Principal) -> Result<Limits, StoreError> {
     let mut limits = Limits::default();
     for council in
@@ -305,14 +311,16 @@ pub async fn of_chair(services: &Services, principal: &Principal) -> Result<Limi
     Ok(limits)
 }
 
-/// The posts that a person has on cases today, also as cover. Being the social worker in one's own right is not among them.
+/// The posts that a person has on cases today, also as cover. The post of social worker is included only if it is held as cover.
 pub async fn posts_on_cases(
     services: &Services,
     council: &CouncilCode,
     person: &str,
 ) -> Result<Vec<(CaseId, String)>, ServiceError> {
-    let (wanted, today) =
-        (OfPerson { person, posts: true, seats: false, sitting_id: None }, services.today());
+    let (wanted, today) = (
+        PersonClaimsFilter { person, posts: true, seats: false, sitting_id: None },
+        services.today(),
+    );
     let read = async |conn: &mut Conn| claims_of_person(conn, council, wanted, today).await;
     let claims = services.store.read(read).await?.into_iter();
     Ok(claims.filter(|it| it.holds_on(today)).map(|it| (it.case_id, it.post)).collect())

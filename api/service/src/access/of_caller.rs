@@ -1,4 +1,5 @@
-//! What a caller's scope cannot say: the records that are sealed for them, their business as a chair, and whom they cover for.
+//! The parts of a caller's access that a list of cases cannot express: the records that are sealed for them, their business as a
+//! chair, and whom they cover for.
 
 use std::sync::Arc;
 
@@ -12,14 +13,14 @@ use super::is_in_scope;
 use super::sealed::Seal;
 use crate::records::Case;
 
-/// It has no default, so that whoever makes a caller must say what they may see.
+/// There is no `Default`, so that code which builds a caller has to state what they may see.
 #[derive(Debug, Clone)]
 pub struct CallerAccess {
     pub seal: Seal,
     /// `None` unless the caller is a chair whose role does not cover every case.
     pub chairing: Option<Arc<Chairing>>,
     pub(super) covering: Covering,
-    /// The cases that the caller can open. A permission on the records of a panel can reach further.
+    /// The cases that the caller can open. Their permission for a panel's records can cover more cases than these.
     readable: CaseScope,
 }
 
@@ -52,19 +53,20 @@ impl CallerAccess {
         }
     }
 
-    /// The same for a caller who can open these cases.
+    /// Sets the cases that the caller can open.
     #[must_use]
     pub fn opening(self, readable: CaseScope) -> Self {
         Self { readable, ..self }
     }
 
-    /// Whether the caller can open a case, and so may read whom it names.
+    /// Whether the caller can open a case, and so may see which people it names.
     #[must_use]
     pub fn opens(&self, case: &Case) -> bool {
         is_in_scope(&self.readable, case)
     }
 
-    /// Whether the caller has, as a chair, a record without a case: that of a sitting, or of the council.
+    /// Whether the caller's business as a chair includes a record that has no case: a record of this sitting, or with `None` one
+    /// of the whole council.
     #[must_use]
     pub fn chairs(&self, sitting: Option<SittingId>) -> bool {
         self.chairing.as_ref().is_some_and(|it| it.has(sitting))

@@ -24,26 +24,26 @@ use crate::rights::{Right, Role, reach};
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
 pub enum Access {
     Hidden,
-    /// All but the records up to an adoption.
+    /// Everything except the sealed records from before an adoption.
     Without(Sealed),
     #[default]
     Whole,
 }
 
-/// The ways to a restricted case that count beside a grant.
+/// Which kinds of access to a restricted case are accepted besides a grant: a post on the case, emergency access, or a loan.
 #[derive(Debug, Clone, Copy)]
 pub struct Ways {
     pub post: bool,
     pub emergency: bool,
-    /// A loan for reading.
+    /// A loan of the case that allows only reading.
     pub reading: bool,
 }
 
 impl Ways {
     pub const ALL: Self = Self { post: true, emergency: true, reading: true };
-    /// Those that last, so that a task can wait for the person.
+    /// Only access that does not expire soon, as is needed to give a person a task.
     pub const LASTING: Self = Self { post: true, emergency: false, reading: false };
-    /// A system writes the people of cases, so it could give itself any post.
+    /// For a client system. It writes the people of cases and could give itself any post, so posts do not count.
     pub const OF_SYSTEM: Self = Self { post: false, ..Self::ALL };
 
     fn include(self, grant: &CaseAccess) -> bool {
@@ -51,22 +51,22 @@ impl Ways {
     }
 }
 
-/// What decides who may see one case.
+/// The restriction, grants, exclusions and posts that decide who may see one case.
 #[derive(Debug, Clone, Default)]
 pub struct Guard {
     pub(super) now: DateTime<Utc>,
     pub(super) is_restricted: bool,
     /// The staff whose post on the case holds today.
     pub named: BTreeSet<String>,
-    /// Those whom it already named before posts gave access.
+    /// The staff whom the case already named before posts gave access to restricted cases. Their post gives them none.
     pub(super) left_out: BTreeSet<String>,
-    /// Those who have left the council. Their grants give nothing.
+    /// The people who have left the council. Their grants give no access.
     pub(super) gone: BTreeSet<String>,
-    /// Those who were named during the restriction, by a caller who does not manage access.
+    /// The staff who were added to the case during its restriction, by a caller who does not manage access.
     pub(super) added: BTreeSet<String>,
-    /// Also those that have ended.
+    /// All grants, loans and exclusions, including those that have ended.
     pub(super) grants: Vec<CaseAccess>,
-    /// What a post gives.
+    /// How much of the case a post on it lets a person see.
     pub(super) by_post: Access,
 }
 
@@ -99,8 +99,9 @@ impl Guard {
 
     /// The grants and exclusions that apply now, oldest first.
     pub fn current(&self) -> impl Iterator<Item = &CaseAccess> + Clone {
-        self.grants.iter().filter(|it| {
-            it.is_current(self.now) && (!it.grant.ends_with_post || self.named.contains(&it.person))
+        self.grants.iter().filter(|grant| {
+            grant.is_current(self.now)
+                && (!grant.grant.ends_with_post || self.named.contains(&grant.person))
         })
     }
 
@@ -109,19 +110,20 @@ impl Guard {
         self.grants.iter().filter(|it| it.emergency)
     }
 
-    /// Those with lasting access by a post or a grant.
+    /// The people who have lasting access through a post or a grant.
     #[must_use]
     pub fn readers(&self) -> BTreeSet<&String> {
         let people = self.named.iter().chain(self.grants.iter().map(|it| &it.person));
         people.filter(|it| self.admits(it, Ways::LASTING)).collect()
     }
 
-    /// The readers by a post about whom no one who manages access has decided.
+    /// The people who have access through a post that no one who manages access has reviewed.
     pub fn unchecked(&self) -> impl Iterator<Item = &String> {
         self.added.iter().filter(|it| self.follows_post(it) && self.admits(it, Ways::LASTING))
     }
 
-    /// If a person has ever had a grant, their grants decide. So a post does not undo a revocation.
+    /// Whether a person has access through their post on the case. If they have ever had a grant, only their grants count, so
+    /// that a post cannot undo a revocation.
     pub(super) fn follows_post(&self, person: &str) -> bool {
         let is_grant = |it: &CaseAccess| !it.emergency && !it.excluded && it.loan.is_none();
         self.named.contains(person)
@@ -143,21 +145,21 @@ pub async fn all_guards(
     guards(conn, council, &ids, now).await
 }
 
-/// A case that is restricted, or has a grant or an exclusion for a person, and whether its guard may name them. Only those guards
-/// need to be asked. A row without a case says that the person has left.
+/// A case that is restricted or has a grant or an exclusion for a person, and whether the person may be named in its [`Guard`].
+/// Only the guards of such cases need to be loaded. A row without a case means that the person has left the council.
 pub type AccessRow = (Option<CaseId>, Option<bool>);
 
-/// All such rows for one person.
+/// All [`AccessRow`]s of one person.
 #[derive(Debug, Clone, Default)]
 pub struct AccessList(pub Vec<AccessRow>);
 
 /// What a person may not see with any role.
 pub struct Withheld {
     pub hidden: Vec<CaseId>,
-    /// The sealed records of the other cases.
+    /// The sealed records of the cases that are not hidden.
     pub sealed: Vec<Sealed>,
     pub has_left: bool,
-    /// The restricted cases that they can read and not change.
+    /// The restricted cases that the person can read but not change.
     pub read_only: Vec<CaseId>,
     pub lent: Vec<(CaseId, Loan)>,
 }
@@ -170,16 +172,19 @@ pub async fn withheld(
     ways: Ways,
 ) -> Result<Withheld, StoreError> {
     let list = access_list_of(conn, council, person, local_day(now)).await?;
-    withheld_by(conn, council, (person, &list), now, [ways; 2]).await
+    withheld_by(conn, council, person, &list, now, ways, ways).await
 }
 
-/// `ways` count for this request, and `changing` for one that changes records.
+/// Works out what a person may not see. `ways` is the access that is accepted for this request, and `changing` the access that is
+/// accepted for changing a case.
 pub(super) fn withheld_by<'a>(
     conn: &'a mut Conn,
     council: &'a CouncilCode,
-    (person, AccessList(rows)): (&'a str, &'a AccessList),
+    person: &'a str,
+    AccessList(rows): &'a AccessList,
     now: DateTime<Utc>,
-    [ways, changing]: [Ways; 2],
+    ways: Ways,
+    changing: Ways,
 ) -> BoxFuture<'a, Result<Withheld, StoreError>> {
     Box::pin(async move {
         let mut hidden: BTreeSet<CaseId> = rows.iter().filter_map(|(id, _)| *id).collect();
@@ -198,14 +203,14 @@ pub(super) fn withheld_by<'a>(
                 }
             }
         }
-        // The duplicates of a sealed case stay hidden.
+        // The merged duplicates of a case with sealed records stay hidden.
         let mut hidden = with_duplicates(conn, council, hidden.into_iter().collect()).await?;
         hidden.retain(|id| sealed.iter().all(|it| it.case_id != *id));
         Ok(Withheld { hidden, sealed, has_left, read_only, lent })
     })
 }
 
-/// The staff whom a case came to name during its present restriction, unless a caller who manages access named them.
+/// The staff who were added to a case during its current restriction by a caller who does not manage access.
 pub(super) fn added_while_restricted(
     id: CaseId,
     log: &[CaseEvent],

@@ -27,12 +27,13 @@ pub struct CaseAccess {
     pub version: i64,
     pub created_at: DateTime<Utc>,
     pub updated_at: DateTime<Utc>,
-    /// Set if it adds the case to the person's scope. Any other grant only opens a restriction.
+    /// Set if the grant is a loan, which adds the case to the person's scope. Any other grant only lifts the restriction for a
+    /// person whose scope already has the case.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub loan: Option<Loan>,
 }
 
-/// What a loan allows, as far as the person's roles do.
+/// What a loan of a case allows. The person's roles must allow it too.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Loan {
@@ -55,13 +56,13 @@ impl Loan {
     }
 }
 
-/// How an access was given. Rows and audit events store it as one text.
+/// Who gave a grant, and whether it ends with the person's post. Rows and audit events store both in one text.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(from = "String", into = "String")]
 pub struct Grant {
-    /// The caller who gave it.
+    /// The caller who gave the grant.
     pub by: String,
-    /// Whether it counts only while the case names the person.
+    /// Whether the grant is valid only while the case names the person.
     pub ends_with_post: bool,
 }
 

@@ -1,8 +1,9 @@
-//! Seals the records up to an adoption. Reading them needs a grant of access; a post on the child's restricted case is not
-//! enough.
+//! Works out which records of an adopted child are *sealed*: those from before the adoption.
 //!
-//! The seal is derived from the audit log. If it used the current records, anyone who can correct the adoption could lift
-//! it.
+//! This matters when the child returns to care. Their new workers can open the restricted case through their posts, but reading
+//! the sealed records needs a grant of access.
+//!
+//! The seal is derived from the audit log. If it used the current records, anyone who can correct the adoption could lift it.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -26,9 +27,10 @@ pub struct Sealed {
     pub case_id: CaseId,
     order_on: NaiveDate,
     pub records: BTreeSet<AnyId>,
-    /// The sittings that heard the child then, and their minutes.
+    /// The sittings that heard the child before the adoption, and their minutes. Other children's records share these.
     pub(super) shared: BTreeSet<AnyId>,
-    /// The notes of the facts that were set then. A value that still applies is needed for today's work.
+    /// The notes of the facts that were set before the adoption. Only the notes are sealed, because a value that still applies is
+    /// needed for today's work.
     pub(super) notes: BTreeSet<String>,
 }
 
@@ -40,12 +42,13 @@ impl Sealed {
     }
 }
 
-/// The records that are sealed for a caller. If that is not known, everything is.
+/// The records that are sealed for a caller. `None` means that they have not been loaded, and then every record counts as sealed.
 #[derive(Debug, Clone)]
 pub struct Seal(Option<Arc<[Sealed]>>);
 
 impl Seal {
-    /// For work whose records no caller sees, or sees whole: the engine of tasks, holds and disposals.
+    /// Seals nothing. For work that shows no records to a caller, or must cover all of them: the task engine, holds and
+    /// disposals.
     #[must_use]
     pub fn nothing() -> Self {
         Self::from(Vec::new())
@@ -56,7 +59,7 @@ impl Seal {
         Self(None)
     }
 
-    /// The same with these records too.
+    /// Adds further sealed records.
     pub(super) fn and(&self, more: &[Sealed]) -> Self {
         match &self.0 {
             Some(all) if !more.is_empty() => [all, more].concat().into(),
@@ -69,7 +72,7 @@ impl Seal {
         self.any(|it| it.records.contains(&id))
     }
 
-    /// The same for the note of a fact.
+    /// Whether the note of a fact is sealed.
     #[must_use]
     pub fn hides_note(&self, case_id: CaseId, note: &str) -> bool {
         self.any(|it| it.case_id == case_id && it.notes.contains(note))
@@ -82,7 +85,8 @@ impl Seal {
         all.iter().find(|it| it.case_id == case_id).map(|it| it.order_on)
     }
 
-    /// Cuts a page as [`whole_page`] does, and leaves out the sealed records. Its cursor stays, so the page may be short.
+    /// Cuts a page as [`whole_page`] does, and then leaves out the sealed records. The cursor is unchanged, so the page may be
+    /// short.
     pub fn page<R: Audited, K>(
         &self,
         found: Vec<R>,
@@ -109,7 +113,7 @@ impl From<Vec<Sealed>> for Seal {
     }
 }
 
-/// What a post gives on a restricted case with these changes, which are oldest first.
+/// How much of a restricted case a post on it lets a person see. `log` is the case's audit events, oldest first.
 pub(super) fn by_post(
     case_id: CaseId,
     is_open: bool,
@@ -124,7 +128,7 @@ pub(super) fn by_post(
     Ok(match adoption(&versions, today) {
         None => Access::Whole,
         Some(Adopted::On(day)) if is_open => Access::Without(up_to(day, case_id, &versions)),
-        // The child has not returned, or nothing says which records are sealed.
+        // The adopted child has not returned to care, or the adoption has no date from which to tell which records are sealed.
         Some(_) => Access::Hidden,
     })
 }
@@ -145,7 +149,8 @@ fn adoption(versions: &[(AuditEvent, Value)], today: NaiveDate) -> Option<Adopte
     latest
 }
 
-/// The records that are dated up to the order, or were entered before the next time in care was, and later tasks about them.
+/// The records to seal: those dated up to the adoption order, those entered before the child's return to care was recorded, and
+/// later tasks about any of them.
 fn up_to(order_on: NaiveDate, case_id: CaseId, versions: &[(AuditEvent, Value)]) -> Sealed {
     let (mut records, mut shared, mut notes) = (BTreeSet::new(), BTreeSet::new(), BTreeSet::new());
     let mut is_back = false;
@@ -171,14 +176,16 @@ fn up_to(order_on: NaiveDate, case_id: CaseId, versions: &[(AuditEvent, Value)])
     Sealed { case_id, order_on, records, shared, notes }
 }
 
-/// The record that a task or a notice would give away: another task, or else its decision, or else its booking.
+/// The record that a task or a notice is about, and whose content it would reveal: another task, or else its decision, or else
+/// its booking.
 fn subject_of_task(record: &Value) -> Option<AnyId> {
     record.get("dueKey")?;
     let mut named = ["/details/followUpId", "/decisionId", "/bookingId"].into_iter();
     named.find_map(|pointer| record.pointer(pointer)?.as_str())?.parse().ok()
 }
 
-/// The start of care that an imported list shows. Its episode may come months later, with the next return.
+/// The day on which care began according to an imported list of children. The matching episode may arrive months later, with the
+/// next return.
 fn listed_start(record: &Value) -> Option<NaiveDate> {
     let mut facts = record.get("facts")?.as_array()?.iter();
     day_in(

@@ -79,7 +79,7 @@ pub(super) async fn remaining_cases(
     Ok(links.keys().filter_map(with_last).collect())
 }
 
-/// Those of the cases that are within a scope.
+/// Filters case ids to those within a scope.
 pub fn case_ids_within<'a>(
     conn: &'a mut Conn,
     council: &'a CouncilCode,

@@ -1,4 +1,5 @@
-//! Works out the business of [`Chairs`] from appointments, attendance lists and recent decisions.
+//! Loads the panels, sittings and cases to which chairs have access ([`Chairs`]), from appointments, attendance lists and recent
+//! decisions.
 
 use std::collections::HashMap;
 
@@ -28,10 +29,10 @@ use crate::records::Attendance;
 
 /// A sitting with its panel, the post that its attendance list puts in the chair, and its day.
 type SittingRow = (SittingId, String, Option<String>, NaiveDate);
-/// A booking with its item, its sitting, its case and the status of that.
+/// A booking with its item, its sitting, its case and the status of that case.
 type BookedRow = (BookingId, Option<AnyId>, SittingId, CaseId, String);
 
-/// The part of the business that is needed.
+/// Whose business, or which part of it, to load.
 #[derive(Debug, Clone, Copy)]
 pub enum BusinessOf<'a> {
     Person(&'a str),
@@ -54,7 +55,7 @@ impl<'a> BusinessOf<'a> {
     }
 }
 
-/// The business of the role today.
+/// Loads the business of the council's chairs as of today.
 pub fn chairs<'a>(
     conn: &'a mut Conn,
     council: &'a CouncilCode,
@@ -87,9 +88,9 @@ pub fn chairs<'a>(
         let terms: Vec<Term> =
             terms.into_iter().map(Term::from).filter(|it| posts.has(&it.panel, &it.post)).collect();
         let is_wanted = |person: &String| wanted.person().is_none_or(|it| it == person);
-        let in_office = terms.iter().filter(|it| it.includes(today)).filter_map(|it| {
-            let person = it.person.clone().filter(is_wanted)?;
-            Some(Business { person, of: it.panel.clone(), to: it.to })
+        let in_office = terms.iter().filter(|it| it.includes(today)).filter_map(|term| {
+            let person = term.person.clone().filter(is_wanted)?;
+            Some(Business { person, of: term.panel.clone(), to: term.to })
         });
         let mut all = Chairs { panels: in_office.collect(), ..Chairs::default() };
         let has_chair = |it: &SittingRow| all.panels.iter().any(|one| one.of == it.1);
@@ -120,7 +121,7 @@ pub fn chairs<'a>(
             {
                 let own: Vec<&Attendance> =
                     list.iter().filter(|it| it.person().as_ref() == Some(&person)).collect();
-                // A closed case stays only for the time in which the minutes are to be approved.
+                // A chair keeps access to a closed case only during the time for approving the minutes.
                 let counts = |it: &&BookedRow| is_live(row) || !is_closed(it);
                 let is_for_others = |one: &BookedRow| {
                     let item = agenda
@@ -140,7 +141,7 @@ pub fn chairs<'a>(
                 all.sittings.push(Business { person, of: *id, to });
             }
         }
-        // The person who recorded a decision can put it right.
+        // The chair who recorded a decision keeps access to the case, so that they can correct it.
         for (case_id, at, Document(details)) in recorded {
             let by =
                 |member: &str| details.get("recordedBy")?.get(member)?.as_str().map(str::to_owned);
@@ -162,15 +163,16 @@ pub fn chairs<'a>(
     })
 }
 
-/// Those whom the list has in a post that chairs, unless their term had ended. If it names no one there, those who were appointed
-/// on that day and not absent.
+/// The people who chaired a sitting: those whom its attendance list has in a post that can chair, unless their term had ended. If
+/// the list has no such person, the appointed chairs who were not marked absent.
 fn in_the_chair(
     posts: &ChairPosts,
-    (_, panel, declared, on): &SittingRow,
+    sitting: &SittingRow,
     list: &[Attendance],
     terms: &[Term],
     today: NaiveDate,
 ) -> Vec<String> {
+    let (_, panel, declared, on) = sitting;
     let (panel, on) = (panel.as_str(), *on);
     let chairs = |it: &&Attendance| {
         posts.seats(panel, declared.as_deref(), it) && !has_lapsed(it, (panel, on), terms)
@@ -191,7 +193,7 @@ fn part<'a, T>(all: &'a HashMap<SittingId, Vec<T>>, id: &SittingId) -> &'a [T] {
     all.get(id).map_or(&[], Vec::as_slice)
 }
 
-/// The agendas, and the attendance lists of the sittings that their chairs still have.
+/// Loads the agendas of these sittings, and the attendance lists of those for which `is_live` holds.
 async fn items(
     conn: &mut Conn,
     council: &str,

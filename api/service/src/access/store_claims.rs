@@ -25,7 +25,7 @@ use serde_json::Value;
 use super::claims::{Claim, SEAT_LASTS, of_named};
 use super::store::AttendanceRow;
 use super::store_adjourned::{MovedRow, adjourned_and_moved, adjourned_at};
-use super::store_cover::{Covered, cover_claims};
+use super::store_cover::{CoverFilter, cover_claims};
 use super::store_stood_down::stood_down;
 use super::terms::{Term, TermRow, has_lapsed};
 use crate::audit::kinds::CASE;
@@ -39,39 +39,39 @@ use crate::signs::store::signs_of_cases;
 const STAFF: &str = "staff";
 
 /// A case with its social worker and its details.
-pub(super) type Naming = (CaseId, Option<String>, Document);
+pub(super) type CasePeopleRow = (CaseId, Option<String>, Document);
 /// A booking with its item, status and case, the status of that case, and its sitting with the panel, day and status.
 type BookedRow =
     (BookingId, Option<AnyId>, String, CaseId, String, SittingId, String, NaiveDate, String);
 /// A person with their kind, their last day, and the last day on which someone covers for them.
 type PersonRow = (Option<String>, String, Option<NaiveDate>, Option<NaiveDate>);
 
-/// The claims of one person that a request needs.
+/// Selects which claims of one person to load.
 #[derive(Debug, Clone, Copy)]
-pub(super) struct OfPerson<'a> {
+pub(super) struct PersonClaimsFilter<'a> {
     pub person: &'a str,
     pub posts: bool,
     pub seats: bool,
-    /// A sitting whose seats are wanted even if they have ended.
+    /// A sitting for which the person's claims are loaded even if they have ended.
     pub sitting_id: Option<SittingId>,
 }
 
 struct Rows {
-    naming: Vec<Naming>,
+    naming: Vec<CasePeopleRow>,
     booked: Vec<BookedRow>,
     moved: Vec<MovedRow>,
-    /// The whole lists of the sittings in `booked`.
+    /// The complete attendance lists of the sittings in `booked`.
     attending: Vec<Attendance>,
     terms: Vec<Term>,
     people: Vec<PersonRow>,
 }
 
-/// One statement, with a condition for each table.
+/// Loads the rows from which claims are derived in one statement, with a condition for each table.
 macro_rules! rows {
     ($conn:ident, $council:ident $(, among $list:ident)?; $cases:expr, $sittings:expr, $moved:expr, $seats:expr, $people:expr) => {{
         let council = $council.as_str();
         load_together! { $conn $(, among $list)?;
-            naming: Naming = cases::table
+            naming: CasePeopleRow = cases::table
                 .filter(cases::council.eq(council))
                 .filter($cases)
                 .select((cases::id, cases::social_worker, cases::details));
@@ -106,14 +106,15 @@ macro_rules! rows {
     }};
 }
 
-/// The claims of a person. Being the social worker is not among them, because a scope finds those cases by its `worker`.
+/// Loads the claims of a person. Their cases as social worker are not included, because a scope finds those by the column
+/// `worker`.
 pub(super) async fn claims_of_person(
     conn: &mut Conn,
     council: &CouncilCode,
-    OfPerson { person, posts, seats, sitting_id }: OfPerson<'_>,
+    PersonClaimsFilter { person, posts, seats, sitting_id }: PersonClaimsFilter<'_>,
     today: NaiveDate,
 ) -> Result<Vec<Claim>, StoreError> {
-    // A comparison with null is never true, so the database skips what is not wanted.
+    // A comparison with null is never true, so passing null makes the database skip the tables that are not needed.
     let key = posts.then(|| format!("%{}%", case_people::key_of(person)));
     let since = today.checked_sub_days(SEAT_LASTS).filter(|_| seats);
     let recent = diesel::alias!(sittings as recent);
@@ -145,7 +146,7 @@ pub(super) async fn claims_of_person(
     let covers = posts && rows.has_cover(today);
     let mut claims = rows.claims(conn, council, today, Some(person)).await?;
     if covers {
-        claims.extend(Box::pin(cover_claims(conn, council, Covered::By(person), today)).await?);
+        claims.extend(Box::pin(cover_claims(conn, council, CoverFilter::By(person), today)).await?);
     }
     claims.retain(|it| it.person == person);
     Ok(claims)
@@ -176,7 +177,7 @@ pub fn claims_on_cases<'a>(
             Box::pin(rows.add_adjourned(conn, council, |_, _| true)).await?;
             if rows.has_cover(today) {
                 all.extend(
-                    Box::pin(cover_claims(conn, council, Covered::Cases(ids), today)).await?,
+                    Box::pin(cover_claims(conn, council, CoverFilter::Cases(ids), today)).await?,
                 );
             }
             let claims = rows.claims(conn, council, today, None).await?;
@@ -186,8 +187,8 @@ pub fn claims_on_cases<'a>(
     })
 }
 
-/// Those of these seats that still give the papers and minutes of their sitting. After a seat has ended, an adoption takes the case
-/// from it, and so does any other change of the name, because the agenda would show the new one.
+/// Filters claims from sittings to those that still give access to the sitting's papers and minutes. An ended claim no longer
+/// does once the child is adopted or renamed, because the agenda would show the new name.
 pub async fn still_heard(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -203,8 +204,9 @@ pub async fn still_heard(
     let is_adopted =
         |id: CaseId| signs.get(&Some(id)).into_iter().flatten().any(|it| it.adopted().is_some());
     let renamed = renamed_on(conn, council, &ended).await?;
-    seats.retain(|it| {
-        it.holds_on(today) || !(is_adopted(it.case_id) || renamed.get(&it.case_id).copied() > it.to)
+    seats.retain(|seat| {
+        seat.holds_on(today)
+            || !(is_adopted(seat.case_id) || renamed.get(&seat.case_id).copied() > seat.to)
     });
     Ok(seats)
 }
@@ -230,7 +232,7 @@ async fn renamed_on(
     Ok(days)
 }
 
-/// The sitting that this id names, or that has the minutes, the booking or the paper with it.
+/// The sitting with this id, or the sitting to which the minutes, booking or paper with this id belongs.
 pub(super) async fn sitting_of_record(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -253,11 +255,11 @@ pub(super) async fn sitting_of_record(
     Ok(found.pop())
 }
 
-/// The claims of the staff whom these cases name. Only those of the wanted people are sure to have their end.
+/// The claims of the staff whom these cases name. Their last day is only worked out for the people for whom `is_wanted` holds.
 pub(super) async fn of_posts(
     conn: &mut Conn,
     council: &CouncilCode,
-    naming: &[Naming],
+    naming: &[CasePeopleRow],
     today: NaiveDate,
     is_wanted: impl Fn(&str) -> bool,
 ) -> Result<Vec<Claim>, StoreError> {
@@ -271,7 +273,8 @@ pub(super) async fn of_posts(
     for ((id, worker, Document(details)), moves) in naming.iter().zip(&moves) {
         let last_day = moves.adopted_on.and_then(|it| it.pred_opt());
         for mut claim in of_named(*id, worker.as_ref(), details, moves) {
-            // The first day of staff from a source is only the day on which it sent them, which can be long after an adoption.
+            // For staff from an import or a sync, the first day is only when the source sent them. That can be long after an
+            // adoption, which must still end their claim.
             if last_day.is_some()
                 && case_people::is_from_source(details, &claim.post, &claim.person)
             {
@@ -284,7 +287,8 @@ pub(super) async fn of_posts(
 }
 
 impl Rows {
-    /// Puts each booking that has moved back on the agendas of the wanted sittings that adjourned it.
+    /// Adds each booking that was adjourned and then moved to the agenda of the sitting that adjourned it, if `is_wanted` holds
+    /// for that sitting.
     async fn add_adjourned(
         &mut self,
         conn: &mut Conn,
@@ -325,7 +329,7 @@ impl Rows {
         self.people.iter().any(|it| it.3 >= Some(today))
     }
 
-    /// The claims of one person, or of all. No seat gives a child for whom its holder stood down.
+    /// Derives the claims of one person, or of everyone. A member gets no claim on a child for whom they stood down.
     async fn claims(
         self,
         conn: &mut Conn,
@@ -342,7 +346,8 @@ impl Rows {
         claims.extend(of_posts(conn, council, &self.naming, today, is_wanted).await?);
         for (reference, kind, left_on, _) in &self.people {
             let is_own = |it: &Claim| Some(&it.person) == reference.as_ref();
-            // An independent member and an agency's social worker need not be staff.
+            // A post on a case gives access only to staff. The exceptions are members of a sitting and the social worker, who
+            // may be independent or from an agency.
             let needs_staff = |it: &Claim| it.sitting_id.is_none() && it.post != SOCIAL_WORKER;
             claims.retain(|it| !(is_own(it) && needs_staff(it)) || kind == STAFF);
             claims.iter_mut().filter(|it| is_own(it)).for_each(|it| it.end_by(*left_on));
@@ -350,9 +355,11 @@ impl Rows {
         Ok(claims)
     }
 
-    /// An attendance list takes the place of an appointment if it names the person, or once the sitting is held and it has a
-    /// member. It does not extend a term. A seat covers only open cases whose booking is not withdrawn, and only the items that
-    /// the person attends for.
+    /// The claims from membership of a sitting.
+    ///
+    /// Members are taken from the panel's appointments until the attendance list names the person, or the sitting is held and its
+    /// list has a member. A list cannot extend a term that has ended. A claim covers only open cases whose booking is not
+    /// withdrawn, and only the items that the person attends for.
     fn seats(&self, today: NaiveDate) -> Vec<Claim> {
         let lists = self.attending.iter().into_group_map_by(|it| it.sitting_id);
         let items =
@@ -392,7 +399,8 @@ impl Rows {
                         .map(|it| Claim { is_for_other_child, ..seat(it, entry.role.as_str()) }),
                 );
             }
-            // A substitute or a guest can be entered ahead, and a decision can be recorded without attendance.
+            // The list may be incomplete: a substitute or a guest can be entered in advance, and a decision can be recorded
+            // without attendance.
             let has_no_member = list.iter().all(|it| it.capacity != Capacity::Member);
             let has_no_final_list = state == SittingStatus::Scheduled.as_str()
                 || (state == SittingStatus::Held.as_str() && has_no_member);

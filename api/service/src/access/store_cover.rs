@@ -11,10 +11,10 @@ use permanence_store::{Conn, Document, Filters as _, StoreError, load};
 
 use super::claims::Claim;
 use super::cover::{Allocation, Cover, CoverPeriod};
-use super::store_claims::{Naming, of_posts};
+use super::store_claims::{CasePeopleRow, of_posts};
 use crate::case_people;
 
-/// An absent person with their last cover, and the earlier ones.
+/// An absent person with their latest period of cover, and the earlier periods.
 #[derive(Queryable)]
 struct CoverRow {
     absent: String,
@@ -27,9 +27,9 @@ struct CoverRow {
 }
 
 #[derive(Clone, Copy)]
-pub(super) enum Covered<'a> {
+pub(super) enum CoverFilter<'a> {
     By(&'a str),
-    /// The absent person.
+    /// The cover for this absent person.
     For(&'a str),
     Cases(&'a [CaseId]),
 }
@@ -41,32 +41,32 @@ pub async fn opens_a_case(
     absent: &str,
     today: NaiveDate,
 ) -> Result<bool, StoreError> {
-    Ok(!Box::pin(cover_claims(conn, council, Covered::For(absent), today)).await?.is_empty())
+    Ok(!Box::pin(cover_claims(conn, council, CoverFilter::For(absent), today)).await?.is_empty())
 }
 
 /// A claim for each post that cover gives today.
 pub(super) async fn cover_claims(
     conn: &mut Conn,
     council: &CouncilCode,
-    wanted: Covered<'_>,
+    wanted: CoverFilter<'_>,
     today: NaiveDate,
 ) -> Result<Vec<Claim>, StoreError> {
     let mut covers = current(conn, council, today).await?;
     let only = match wanted {
-        Covered::By(person) => {
+        CoverFilter::By(person) => {
             covers.retain(|it| it.period.by == person);
             None
         }
-        Covered::For(person) => {
+        CoverFilter::For(person) => {
             covers.retain(|it| it.absent == person);
             None
         }
-        Covered::Cases(ids) => Some(ids),
+        CoverFilter::Cases(ids) => Some(ids),
     };
     let mut all = Vec::new();
     for cover in covers {
         let key = format!("%{}%", case_people::key_of(&cover.absent));
-        let rows: Vec<(Naming, Option<String>, bool)> = load!(
+        let rows: Vec<(CasePeopleRow, Option<String>, bool)> = load!(
             conn,
             cases::table
                 .filter(cases::council.eq(council.as_str()))
@@ -84,7 +84,7 @@ pub(super) async fn cover_claims(
                 .into_boxed::<Db>()
                 .filter_some(only, |ids| cases::id.eq_any(ids))
         )?;
-        let naming: Vec<Naming> = rows.iter().map(|it| it.0.clone()).collect();
+        let naming: Vec<CasePeopleRow> = rows.iter().map(|it| it.0.clone()).collect();
         let mut held = of_posts(conn, council, &naming, today, |it| it == cover.absent).await?;
         held.retain(|it| it.person == cover.absent && it.holds_on(today));
         for ((case_id, worker, _), team, is_restricted) in &rows {

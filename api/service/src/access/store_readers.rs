@@ -1,4 +1,4 @@
-//! Loads what decides who may see a case.
+//! Queries for the restrictions, grants, exclusions and posts from which [`super::readers`] decides who may see a case.
 
 use std::collections::BTreeSet;
 
@@ -42,7 +42,7 @@ row! {
 
 code_fields!(Loan);
 
-/// The query for a person's [`AccessList`]: that of the council, or its part about one case.
+/// The query for a person's [`AccessList`], for the whole council or for one case.
 #[macro_export]
 macro_rules! access_list {
     ($council:expr, $person:expr, $today:expr $(, $case:expr)?) => {{
@@ -107,7 +107,7 @@ pub(super) async fn all_guarded_case_ids(
     Ok(on!(conn, load(restricted.select(cases::id).union(granted.select(case_access::case_id))))?)
 }
 
-/// The guards of those of these cases that have one.
+/// Loads the [`Guard`] of each of these cases that has one.
 pub fn guards<'a>(
     conn: &'a mut Conn,
     council: &'a CouncilCode,
@@ -173,7 +173,8 @@ pub fn guards<'a>(
                 let mut guard =
                     Guard { now, is_restricted, named, left_out, gone, added, grants, by_post };
                 let is_open = status == CaseStatus::Open.as_str();
-                // Most restricted cases are those of adopted children who have not returned. Their logs need not be read.
+                // Most restricted cases are those of adopted children who have not returned to care. Their audit logs need not
+                // be read.
                 let mut orders =
                     signs.get(&Some(id)).into_iter().flatten().filter_map(Sign::adopted);
                 if is_restricted
@@ -190,7 +191,7 @@ pub fn guards<'a>(
     })
 }
 
-/// The references of those who have left, and of the others who are not staff.
+/// The references of the people who have left the council, and of the remaining people who are not staff.
 pub async fn not_at_work(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -210,7 +211,7 @@ pub async fn not_at_work(
     }))
 }
 
-/// What a post gives, and who was given one during the restriction.
+/// How much of a restricted case a post lets a person see, and who was given a post during the restriction.
 async fn access_by_post(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -1,4 +1,6 @@
-//! Who has stood down for which child. It counts at every sitting, until the attendance list is corrected.
+//! Finds the panel members who stood down for a child because of a conflict of interest.
+//!
+//! Standing down at one sitting counts at every other sitting too, until that attendance list is corrected.
 
 use diesel::dsl::sql;
 use diesel::prelude::*;
@@ -13,7 +15,7 @@ use permanence_store::{Conn, Filters as _, Prepared, Row as _, StoreError, load}
 use super::store::AttendanceRow;
 use crate::records::Attendance;
 
-/// Few entries have an interest, so the database leaves out the others. Both databases can search JSON as text.
+/// Matches the few attendance entries in which a member stands down. It searches the JSON as text, which both databases can do.
 const HAS_INTEREST: &str = "CAST(attendance.details AS TEXT) LIKE '%standsDown%'";
 
 /// A booking with its item, its sitting and its case.
@@ -23,7 +25,7 @@ type BookedRow = (BookingId, Option<AnyId>, SittingId, CaseId);
 pub struct StoodDown {
     pub person: String,
     pub case_id: CaseId,
-    /// The sitting whose attendance list says so.
+    /// The sitting whose attendance list records that the person stood down.
     pub sitting_id: SittingId,
 }
 
@@ -50,10 +52,10 @@ pub fn stood_down<'a>(
         let mut all = Vec::new();
         for entry in &entries {
             let Some(person) = entry.person() else { continue };
-            // Details that cannot be read may say that the person stood down for any child of the sitting.
+            // If the details cannot be read, assume that the person stood down for every child of the sitting.
             let is_damaged = entry.read_details().is_err();
-            let is_named = |it: &&BookedRow| {
-                entry.stands_down_for(&[it.0]) || (is_damaged && it.2 == entry.sitting_id)
+            let is_named = |booking: &&BookedRow| {
+                entry.stands_down_for(&[booking.0]) || (is_damaged && booking.2 == entry.sitting_id)
             };
             let named: Vec<&BookedRow> = booked.iter().filter(is_named).collect();
             let is_heard_with = |one: &&BookedRow| {
@@ -69,7 +71,8 @@ pub fn stood_down<'a>(
     })
 }
 
-/// The entry of a person who was taken off a list has their id only in its details.
+/// Loads the attendance entries in which a member stands down. A person who was later taken off the list is found by the id in
+/// the entry's details.
 async fn with_interests(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -90,7 +93,8 @@ async fn with_interests(
     Ok(AttendanceRow::records(rows))
 }
 
-/// The bookings on the sittings of these entries, and on those to which a booking that they name has moved.
+/// Loads the bookings of the sittings of these attendance entries. If a booking that an entry names has moved, those of its new
+/// sitting are loaded too.
 async fn bookings_of(
     conn: &mut Conn,
     council: &CouncilCode,

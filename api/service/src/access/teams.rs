@@ -1,4 +1,4 @@
-//! Notices teams that match no case, which usually means that tokens spell them differently.
+//! Detects that a manager's teams match no case, which usually means that tokens spell the teams differently from the cases.
 
 use std::collections::BTreeSet;
 
@@ -24,7 +24,7 @@ pub async fn has_no_team_case(
         principal.councils.iter().filter(|it| services.councils.get(it.as_str()).is_some())
     {
         let limits = Limits::of(services, council, principal, Right::CasesRead, None, None).await?;
-        // Someone who has left sees no child for another reason.
+        // A person who has left sees no case anyway, so their teams are not the cause.
         if limits.has_left {
             continue;
         }

@@ -1,4 +1,7 @@
-//! An attendance list is often entered before its sitting, so it can name a member whose term has ended since.
+//! Checks attendance entries against the terms of office of a panel's members.
+//!
+//! An attendance list is often entered before its sitting, so it can name a member whose term has ended by the day of the
+//! sitting.
 
 use chrono::NaiveDate;
 use permanence_core::panel::Capacity;
@@ -34,7 +37,8 @@ impl Term {
         self.from <= day && self.to.is_none_or(|to| day <= to)
     }
 
-    /// Whether an entry of its holder has them in this appointment. A former member can still be a guest or a substitute.
+    /// Whether an attendance entry of this term's holder is in the role of this appointment. A former member can still attend as
+    /// a guest or a substitute.
     fn is_seat_of(&self, entry: &Attendance) -> bool {
         let is_post = entry.role.as_str() == self.post;
         match entry.capacity {
@@ -45,8 +49,8 @@ impl Term {
     }
 }
 
-/// Whether an entry rests on a term that ended before the sitting of this panel and day, and its person has no other term there.
-/// Such an entry gives no access.
+/// Whether an attendance entry is for a term that ended before the day of the sitting, and the person has no other term on that
+/// panel. Such an entry gives no access.
 #[must_use]
 pub fn has_lapsed(entry: &Attendance, (panel, day): (&str, NaiveDate), terms: &[Term]) -> bool {
     let member = entry.member_id();

@@ -1,4 +1,5 @@
-//! Records the requests that change nothing: disclosures, refused attempts, and reads of the audit log.
+//! Writes to the audit log the requests that change nothing: responses that show cases, refused attempts, and reads of the log
+//! itself.
 
 use std::collections::BTreeSet;
 
@@ -31,14 +32,15 @@ pub async fn record_disclosure(
     mut cases: BTreeSet<CaseId>,
     wrote_since: Option<DateTime<Utc>>,
 ) -> Result<(), ServiceError> {
-    // The erasure of a person has the nil id in the place of a case.
+    // An event about the erasure of a person has the nil UUID as its case id.
     cases.retain(|id| !id.as_uuid().is_nil());
     for changed in noted_changes(caller).iter().filter(|_| wrote_since.is_some()) {
         cases.remove(changed);
     }
     if let Some(since) = wrote_since.filter(|_| !cases.is_empty()) {
         let read = async |conn: &mut Conn| cases_changed_by(conn, caller, &cases, since).await;
-        // One event too many is better than an error after a change that was made.
+        // If this query fails, the reads are recorded anyway. A needless event is better than an error after a change has been
+        // committed.
         for changed in services.store.read(read).await.unwrap_or_default() {
             cases.remove(&changed);
         }

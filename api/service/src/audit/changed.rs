@@ -1,4 +1,6 @@
-//! The cases that the running request is known to have changed, so that the database need not be asked.
+//! Remembers which cases the running request has changed.
+//!
+//! A changed case already has an audit event, so no read of it is recorded. This task-local list saves a query for those events.
 
 use std::cell::RefCell;
 
@@ -20,7 +22,8 @@ pub(crate) fn note_changed(caller: Caller, cases: Vec<CaseId>) {
     let _ = CHANGED.try_with(|all| all.borrow_mut().push((caller, cases)));
 }
 
-/// The noted cases of this caller and operation; a request also does the server's due work.
+/// The cases that this caller has changed in this operation. Changes by the server's due work during the same request are left
+/// out.
 pub(super) fn noted_changes(caller: &Caller) -> Vec<CaseId> {
     let is_same = |by: &Caller| (&by.actor, by.operation) == (&caller.actor, caller.operation);
     let own = CHANGED.try_with(|all| {

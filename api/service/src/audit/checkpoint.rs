@@ -35,22 +35,24 @@ pub struct Checkpoint {
     /// In hexadecimal.
     pub hash: String,
     pub at: Option<DateTime<Utc>>,
-    /// In the folder of checkpoints, which copies of the database can share: the period in which it was written.
+    /// The [period](crate::destruction_log::lineage) in which the checkpoint was written. It is only in the checkpoint file,
+    /// which copies of the database can share.
     pub period: Option<AnyId>,
-    /// There also the number of approved redactions, which shows an old copy of the destruction log.
+    /// The number of approved redactions, also only in the checkpoint file. It reveals a destruction log that was replaced by an
+    /// older copy.
     pub redactions: i64,
 }
 
-/// What a chain has in the place of a checkpoint.
+/// The result of comparing a checkpoint with the audit chain.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Found {
-    /// Its event, at this position.
+    /// The chain has the checkpoint's event, at this position.
     Event(i64),
-    /// Another event, or none.
+    /// The chain has another event at that position, or none.
     Other,
-    /// The chain ends before it.
+    /// The chain ends before the checkpoint's position.
     End,
-    /// The gap before a recovery.
+    /// The position is among those that were skipped when the database was restored.
     Gap { recovered_at: DateTime<Utc>, last_kept: i64 },
 }
 
@@ -61,7 +63,8 @@ impl Checkpoint {
         Self { council: council.clone(), position, hash, at: Some(at), period: None, redactions: 0 }
     }
 
-    /// Compares it with the stored hash of its event. Only a verification of the chain shows that this hash is right.
+    /// Compares the checkpoint with the stored hash of its event. Only a verification of the chain shows that the stored hash is
+    /// right.
     pub async fn find(&self, store: &Store) -> Result<Found, StoreError> {
         let is_own = |event: &AuditEvent| hex::encode(&event.hash) == self.hash;
         let Some(position) = self.position else {
@@ -76,7 +79,7 @@ impl Checkpoint {
             }
         };
         let event = match self.events(store, position - 1, 1).await {
-            // A shared row that was altered.
+            // A row with several events was altered, and cannot be parsed.
             Err(StoreError::Corrupt(_) | StoreError::Document(_)) => return Ok(Found::Other),
             events => events?.pop(),
         };
@@ -103,7 +106,7 @@ impl Checkpoint {
         store.list(read).await
     }
 
-    /// Adds it as a line to a file, which is created if it is missing.
+    /// Appends the checkpoint as a line to a file, which is created if it is missing.
     pub fn append_to(&self, file: &Path) -> std::io::Result<()> {
         let mut file = private::file().append(true).create(true).open(file)?;
         // One call, so that the lines of several servers do not mix.

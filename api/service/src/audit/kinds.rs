@@ -5,9 +5,10 @@ use crate::rights::Right;
 
 #[derive(Debug, Clone, Copy)]
 pub struct Kind {
-    /// As in the audit log.
+    /// The name of the kind in the audit log.
     pub name: &'static str,
-    /// The permission that a record of a case needs wherever it appears. Without one, the history of a case does not show its content.
+    /// The permission that is needed to read a record of this kind. If it is `None`, the history of a case does not show the
+    /// record's content.
     pub right: Option<Right>,
     pub feed: Option<Feed>,
     /// The caches that stay valid when a record without a case changes. All others are emptied.
@@ -30,7 +31,7 @@ pub enum Cache {
     Findings,
     /// The due work of bookings.
     Bookings,
-    /// The tasks that a child's records start and clear.
+    /// The check of whether a child's records create or close any task.
     Tasks,
 }
 

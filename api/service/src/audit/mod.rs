@@ -1,4 +1,4 @@
-//! Reads the audit trail, and records the requests that change nothing.
+//! Reads the audit log, and records the requests that change nothing.
 
 pub mod access;
 pub mod changed;

@@ -1,6 +1,7 @@
-//! Keeps privileged text out of the audit log, whose readers may not have access to it. An event has its salted digest instead.
+//! Keeps legally privileged text out of the audit log, whose readers may not have access to it. An event has a salted digest of
+//! the text instead.
 //!
-//! With the salt, a guess of the text could be confirmed. So no response contains the member [`SEAL`].
+//! Anyone who has the salt could confirm a guess of the text, so no response contains the member [`SEAL`].
 
 use aws_lc_rs::digest::{SHA256, digest};
 use aws_lc_rs::rand;

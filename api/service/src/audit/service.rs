@@ -1,4 +1,4 @@
-//! Reads and verifies the audit trail for auditors.
+//! Reads and verifies the audit log for auditors.
 
 use permanence_core::CouncilCode;
 use permanence_store::audit::bounds::audit_row_before;
@@ -14,9 +14,9 @@ use crate::pages::{one_more, whole_page};
 use crate::{Caller, ServiceError, Services};
 
 /// Number of events verified in one database read.
-const STRIDE: i64 = 2_000;
+const EVENTS_PER_READ: i64 = 2_000;
 
-/// Type of the records about who may see a restricted case. Only those who manage access may know of them.
+/// The kind of record for grants of access to a restricted case. Only callers who manage access may see these events.
 const ACCESS: &str = "case_access";
 
 /// Result of verifying a chain.
@@ -36,7 +36,7 @@ pub struct ChainCheck {
 
 /// Lists events. The second value is the position of the next page, if there is one.
 ///
-/// Recorded reads are moved to the audit trail first.
+/// Recorded reads are moved to the audit log first.
 pub async fn list(
     services: &Services,
     caller: &Caller,
@@ -55,7 +55,8 @@ pub async fn list(
         })
         .await?;
     let (events, next) = whole_page(events, limit, |event| event.seq);
-    // If each page added an event to the list, a client with small pages would never reach its end.
+    // A read of the log is itself an event. If each page added one, a client with small pages would never reach the end of the
+    // list.
     let kind = ReadKind::AuditLog;
     if after.is_none() || events.iter().any(|event| event.subject_kind != kind.as_str()) {
         record(services, caller, kind, case_id)?;
@@ -83,8 +84,8 @@ pub async fn changes(
     Ok((events, next))
 }
 
-/// Whether a caller from whom these cases are hidden may know of a change. A restriction and a removal are shown to all, so that
-/// they can hide or delete their copies.
+/// Whether a change may be shown to a caller from whom these cases are hidden. The restriction or removal of a case is shown to
+/// all, so that client systems can hide or delete their copies.
 #[must_use]
 pub fn is_shown(event: &AuditEvent, hidden: &[CaseId]) -> bool {
     let is_open = event.case_id.is_none_or(|id| !hidden.contains(&id));
@@ -95,7 +96,7 @@ pub fn is_shown(event: &AuditEvent, hidden: &[CaseId]) -> bool {
     event.subject_kind != ACCESS
         && !is_sync
         && !event.is_idle_redaction()
-        // A removed case is no longer hidden, so its earlier changes would show.
+        // A removed case is no longer in `hidden`, so its earlier changes are left out here.
         && (is_removal || !event.is_removed())
         && (is_open || is_removal || event.restriction() == Some(true))
 }
@@ -116,7 +117,7 @@ pub async fn verify_chain_from(
     council: &CouncilCode,
     position: i64,
 ) -> Result<ChainCheck, StoreError> {
-    // In this order, events that are added in the meantime are before the head, or are ignored.
+    // The order of these reads matters: an event that is added between them is either covered by the head or ignored.
     let ends = async |conn: &mut Conn| {
         let start = audit_row_before(conn, council, position).await?;
         let end = audit_row_before(conn, council, i64::MAX).await?;
@@ -134,7 +135,7 @@ pub async fn verify_chain_from(
         }
         let stretch = store
             .list(async move |conn: &mut Conn| {
-                audit_check(conn, &council, from, left.min(STRIDE)).await
+                audit_check(conn, &council, from, left.min(EVENTS_PER_READ)).await
             })
             .await?;
         skipped += stretch.skipped;

@@ -1,4 +1,4 @@
-//! Finds the cases that a request changed or named.
+//! Queries for the cases that a request has changed or named, to decide what the audit log records about the request.
 
 use std::collections::BTreeSet;
 
@@ -14,7 +14,8 @@ use permanence_store::{Conn, Moment, StoreError, among, on};
 use super::kinds::{CASE, of_cases};
 use crate::Caller;
 
-/// Those of the cases that the caller's request has changed. Clients choose request ids, so the id alone proves nothing.
+/// Filters these cases to those that the caller's request has changed. The actor is compared too, because clients choose their
+/// request ids.
 pub(super) async fn cases_changed_by(
     conn: &mut Conn,
     caller: &Caller,
@@ -32,7 +33,7 @@ pub(super) async fn cases_changed_by(
         .filter(audit_events::operation.eq(caller.operation))
         .select((audit_events::case_id, audit_events::actor));
     let found: Vec<(Option<CaseId>, String)> = on!(conn, load(changed))?;
-    // Not in the query: without statistics, PostgreSQL would go through all events of the actor.
+    // The actor is compared here and not in SQL, where PostgreSQL without statistics would scan all events of the actor.
     let own = found.into_iter().filter(|(_, actor)| *actor == caller.actor.id);
     Ok(own.filter_map(|(case, _)| case).collect())
 }
@@ -42,7 +43,7 @@ pub(super) async fn cases_of_records(
     council: &CouncilCode,
     records: &[AnyId],
 ) -> Result<Vec<CaseId>, StoreError> {
-    // A case is found by its own id.
+    // Cases are left out here, because the id of a case needs no look-up.
     let kinds = of_cases().map(|(kind, _)| kind).filter(|kind| *kind != CASE.name);
     let kinds: Vec<&str> = kinds.chain([REDACTION]).collect();
     let events = audit_events::table

@@ -1,4 +1,4 @@
-//! The settings of single councils.
+//! The section `councils` of the configuration, with the settings of each council.
 
 use chrono::NaiveDate;
 use permanence_core::CouncilCode;
@@ -25,7 +25,8 @@ pub struct CouncilSettings {
     pub emergency_outside_scope: bool,
 }
 
-/// Whether a key names a council. The name of an environment variable cannot contain a hyphen.
+/// Whether a configuration key means this council. `_` matches a hyphen, which the name of an environment variable cannot
+/// contain.
 fn names(key: &str, code: &str) -> bool {
     code == key || code.replace('-', "_") == key
 }

@@ -33,7 +33,7 @@ impl Config {
         removed::discard(&mut whole)?;
         let mut config: Self =
             serde_path_to_error::deserialize(Value::Table(whole)).map_err(|error| {
-                // The whole error would quote the file.
+                // Only the message is used, because the full error would quote the file, which may contain a password.
                 refused(&error.path().to_string(), error.inner().message())
             })?;
         if config.copy {
@@ -44,7 +44,8 @@ impl Config {
     }
 }
 
-/// The variables that set a key, in order. One that names a file is replaced by one with the text of that file.
+/// The environment variables that set a key, in order. For a `PERMANENCE_FILE__` variable, the value is read from the file that
+/// it names.
 fn overrides(
     environment: impl Iterator<Item = (String, String)>,
 ) -> Result<Vec<(String, String)>, ConfigError> {
@@ -68,7 +69,8 @@ fn overrides(
     Ok(found)
 }
 
-/// A top-level key at the end of a file belongs to the last section, which is easy to miss.
+/// The error for an unknown or invalid key. In TOML a top-level key at the end of a file belongs to the last section, so the
+/// error gives a hint about that.
 fn refused(key: &str, cause: &str) -> ConfigError {
     match key.rsplit_once('.') {
         Some((_, name @ ("copy" | "mode"))) => {

@@ -32,7 +32,7 @@ pub struct Mail {
     pub ca_file: PathBuf,
     /// Seconds for the mail server to answer.
     pub timeout_seconds: u64,
-    /// Seconds between two looks for messages.
+    /// Seconds between two checks for messages to send.
     pub look_every_seconds: u64,
 }
 

@@ -152,13 +152,13 @@ impl Database {
     }
 }
 
-/// For whom `permanence backup` encrypts; for no one if both are empty.
+/// The recipients for whom `permanence backup` encrypts. If both fields are empty, backups are not encrypted.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Backup {
     /// Public keys of `age`.
     pub encrypt_to: Vec<String>,
-    /// File with more of them.
+    /// A file with further public keys.
     pub recipients_file: PathBuf,
 }
 
@@ -213,7 +213,7 @@ pub struct ImportFolder {
     pub keep_days: Option<u16>,
 }
 
-/// The daily work: reminders, removals, overdue actions.
+/// The scheduled work: reminders, removals from agendas, and overdue tasks.
 #[derive(Debug, Clone, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Jobs {

@@ -5,7 +5,7 @@ use toml::{Table, Value};
 use super::{ConfigError, bad};
 
 struct RemovedKey {
-    /// Its path. A name with `[]` stands for each table of that array, and `*` for each section.
+    /// The path of the key. A name with `[]` stands for each table of that array, and `*` for each section.
     key: &'static str,
     /// The only value that is accepted, and what to say about any other; `None` if the value does not matter.
     only: Option<(Value, &'static str)>,
@@ -44,7 +44,7 @@ fn removed() -> [RemovedKey; 4] {
     ]
 }
 
-/// Takes these keys out of a configuration.
+/// Removes these keys from a configuration, or fails if one has a value that is not accepted.
 pub(super) fn discard(whole: &mut Table) -> Result<(), ConfigError> {
     for RemovedKey { key, only } in removed() {
         for (path, value) in take(whole, key) {
@@ -58,9 +58,9 @@ pub(super) fn discard(whole: &mut Table) -> Result<(), ConfigError> {
     Ok(())
 }
 
-/// Removes a key, and its section if nothing else is in it, but not a table of sections.
+/// Removes a key, and its section if that is then empty. A section that is matched by `*` is kept.
 ///
-/// Returns each value with its path, such as `auth.issuers[0].name`.
+/// Returns each removed value with its path, such as `auth.issuers[0].name`.
 fn take(table: &mut Table, key: &str) -> Vec<(String, Value)> {
     let Some((name, rest)) = key.split_once('.') else {
         return Vec::from_iter(table.remove(key).map(|value| (key.to_owned(), value)));

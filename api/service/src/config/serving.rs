@@ -54,7 +54,8 @@ impl Config {
         self.copy.then_some(COPY)
     }
 
-    /// A file that was last modified when the newest backup was complete. It has the folder of that backup, or is empty.
+    /// The file whose modification time says when the newest backup was complete. It contains the folder of that backup, or is
+    /// empty.
     pub fn last_backup_file(&self) -> PathBuf {
         self.database.reads_folder().join("last-backup")
     }

@@ -15,7 +15,7 @@ const MAX_LENGTH: usize = 200;
 #[serde(transparent)]
 pub struct Teams(BTreeMap<String, Team>);
 
-/// A team, read as that of a case is read.
+/// The name of a team, normalised in the same way as the `team` of a case.
 #[derive(Debug, Clone)]
 struct Team(String);
 

@@ -1,4 +1,4 @@
-//! The settings for webhooks: where they may deliver, and by which way.
+//! The settings for webhooks: the hosts to which they may deliver, the proxy, and the retries.
 
 use reqwest::Url;
 use serde::Deserialize;

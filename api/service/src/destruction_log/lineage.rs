@@ -1,11 +1,13 @@
-//! Recognises the lines of the destruction log that a copy wrote, so that they neither stop the start nor fail `verify`. It never
-//! decides whether a line is applied: an exact clone cannot be told from this database's past.
+//! Works out which lines of the destruction log were written by another copy of the database, such as a test clone that shares
+//! the log's folder. Such lines must neither prevent the start nor fail `verify`.
 //!
-//! A process begins a *period* before it writes to the log, and each line names its period. The database keeps its own
-//! periods, and the log has those of all copies, each with the one that it follows. So they form a tree, in which a copy is a
-//! branch. A running server that sees a new branch begins a period too, which proves that the branch did not replace it.
+//! Before a process writes to the log, it begins a *period*, and each line names its period. The database stores its own periods.
+//! The log has those of all copies, each with its predecessor. So the periods form a tree: this database's own are the *trunk*,
+//! and each copy is a *branch*. A running server that sees a new branch begins a new period, which proves that the branch did not
+//! replace it.
 //!
-//! An id in the database would not do, because a clone of the machine has it too.
+//! An id in the database would not be enough, because a clone of the machine has the same id. For the same reason, the result
+//! never decides whether a line is applied: an exact clone cannot be told from this database's own past.
 
 use std::collections::BTreeMap;
 
@@ -16,27 +18,28 @@ use serde::{Deserialize, Serialize};
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Period {
     pub council: CouncilCode,
-    /// Its id.
+    /// The id of the period.
     pub begins: AnyId,
     pub follows: Option<AnyId>,
-    /// Where the database was: see `Store::address_and_place`.
+    /// `address` and `place` are digests of where the database was: see `Store::address_and_place`.
     pub address: String,
     pub place: String,
-    /// The end of the audit trail at that time.
+    /// The last position in the audit log when the period began.
     pub position: i64,
 }
 
-/// What a database knows of itself, for one council.
+/// The periods that this database has stored for one council, and its current location and state.
 #[derive(Debug, Clone)]
 pub struct Database {
     pub periods: Vec<Period>,
     pub address: String,
     pub place: String,
-    /// The end of the audit trail.
+    /// The last position in the audit log.
     pub head: i64,
-    /// Whether it recorded a restore, a failover or a crash of PostgreSQL in its last period.
+    /// Whether the database recorded a restore, a failover or a crash of PostgreSQL in its last period.
     pub has_recovered: bool,
-    /// Whether this process has served it since an earlier comparison, so that no one can have put back a snapshot.
+    /// Whether this process has served the database since it last compared it with the log, so that no one can have restored a
+    /// snapshot.
     pub is_running: bool,
 }
 
@@ -46,33 +49,34 @@ impl Database {
         self.periods.last().is_some_and(|it| it.place != self.place)
     }
 
-    /// Whether it has been restored or has failed over since it was last served.
+    /// Whether the database has been restored or has failed over since it was last served.
     fn is_restored(&self) -> bool {
         self.has_recovered && self.has_moved() && !self.is_running
     }
 
-    /// Whether it is a backup from before a move, and a period began at its new address.
+    /// Whether the database is a backup from before a move, restored at the new address at which this period began.
     fn has_moved_to(&self, period: &Period) -> bool {
         self.is_restored()
             && period.address == self.address
             && self.periods.last().is_some_and(|it| it.address != self.address)
     }
 
-    /// Whether nothing suggests that it is an older state.
+    /// Whether nothing suggests that the database was reset to an older state.
     #[must_use]
     pub fn is_intact(&self) -> bool {
         !self.has_recovered && (self.is_running || !self.has_moved())
     }
 }
 
-/// The periods of a log, seen from one database.
+/// The tree of periods in a destruction log, from the point of view of one database.
 pub struct Lineage<'a> {
     database: &'a Database,
-    /// Each with the number of its first line.
+    /// The periods in the log by their id, each with the number of its first line.
     logged: BTreeMap<AnyId, (usize, &'a Period)>,
-    /// The database's periods, and those that continue them in the same place. It is true for those that the database has ended.
+    /// The database's own periods, and the logged periods that continue them in the same place. The value is true if the database
+    /// has ended the period.
     trunk: BTreeMap<AnyId, bool>,
-    /// The number of the line on which the last of these begins.
+    /// The number of the line on which the last period of the trunk begins.
     end: Option<usize>,
 }
 
@@ -81,7 +85,7 @@ impl<'a> Lineage<'a> {
     pub fn new(database: &'a Database, periods: &'a [(usize, Period)]) -> Self {
         let logged: BTreeMap<_, _> =
             periods.iter().rev().map(|(number, it)| (it.begins, (*number, it))).collect();
-        // A period ends only when the database has all its own lines.
+        // A period counts as ended only when the database has all lines that it wrote in that period.
         let mut trunk: BTreeMap<_, _> =
             database.periods.iter().map(|it| (it.begins, true)).collect();
         let mut next =
@@ -98,7 +102,8 @@ impl<'a> Lineage<'a> {
         Self { database, logged, trunk, end }
     }
 
-    /// Whether a copy wrote a checkpoint, or the line with this number, and the first period of its branch.
+    /// Returns whether another copy of the database wrote a line or a checkpoint, and the first period of that copy's branch.
+    /// `number` is the number of the line; a checkpoint has none.
     #[must_use]
     pub fn writer(&self, period: Option<AnyId>, number: Option<usize>) -> (bool, Option<AnyId>) {
         let Database { periods, place, is_running, .. } = self.database;
@@ -109,7 +114,8 @@ impl<'a> Lineage<'a> {
         let (root, is_intact) = (self.root(id), self.database.is_intact());
         let own_place = periods.last().map_or(place, |it| &it.place);
         let is_elsewhere = root.is_some_and(|(_, it)| it.place != *own_place);
-        // An old server can run on for a while after a move, so after a restore the trunk must have outlived the line itself.
+        // After a move, the old server can keep running for a while. So after a restore, a line counts as a copy's only if the
+        // trunk has a period that began after that line.
         let since =
             number.filter(|_| self.database.is_restored()).or(root.map(|it| it.0)).or(number);
         let is_outlived = since.is_some()
@@ -120,7 +126,7 @@ impl<'a> Lineage<'a> {
         (is_copy, Some(root.map_or(id, |(_, it)| it.begins)))
     }
 
-    /// Whether a period is the database's last, or continues that in the same place.
+    /// Whether a period is the database's last one, or continues it in the same place.
     #[must_use]
     pub fn may_be_own(&self, period: Option<AnyId>) -> bool {
         period.is_some_and(|id| self.trunk.get(&id) == Some(&false))
@@ -129,8 +135,8 @@ impl<'a> Lineage<'a> {
     /// Whether a period began at an address that the database has had.
     #[must_use]
     pub fn is_at_own_address(&self, id: AnyId) -> bool {
-        self.logged.get(&id).is_some_and(|(_, it)| {
-            self.database.periods.iter().any(|own| own.address == it.address)
+        self.logged.get(&id).is_some_and(|(_, logged)| {
+            self.database.periods.iter().any(|own| own.address == logged.address)
         })
     }
 
@@ -141,13 +147,14 @@ impl<'a> Lineage<'a> {
         self.logged.values().any(|(number, it)| Some(*number) > self.end && is_root(it))
     }
 
-    /// The number of the line that begins the database's last period in this log. `None` if the log has none of them.
+    /// The number of the line that begins the database's last period in this log; `None` if the log has none of its periods.
     #[must_use]
     pub fn last_own_line(&self) -> Option<usize> {
         self.database.periods.iter().rev().find_map(|it| Some(self.logged.get(&it.begins)?.0))
     }
 
-    /// Whether the log itself shows that a period is of a copy in another place. A change of the database cannot feign that.
+    /// Whether the log alone shows that a period belongs to a copy in another place. Tampering with the database cannot fake
+    /// this.
     #[must_use]
     pub fn is_of_copy_elsewhere(&self, id: AnyId) -> bool {
         let Some((_, root)) = self.root(id) else { return false };
@@ -160,7 +167,7 @@ impl<'a> Lineage<'a> {
     fn root(&self, id: AnyId) -> Option<(usize, &'a Period)> {
         let of_branch =
             |id: AnyId| self.logged.get(&id).copied().filter(|_| !self.trunk.contains_key(&id));
-        // The limit ends a circle in a damaged log.
+        // The number of steps is limited, because the periods of a damaged log can form a cycle.
         std::iter::successors(of_branch(id), |(_, it)| of_branch(it.follows?))
             .take(self.logged.len())
             .last()
@@ -171,7 +178,8 @@ impl<'a> Lineage<'a> {
 mod tests {
     use super::*;
 
-    /// Each period of the log is its name, the one that it follows, and its place. The database has `a`, from the place `1`.
+    /// Each logged period is written as its name, its predecessor and its place. The database has the period `a`, begun in the
+    /// place `1`.
     #[test]
     fn a_period_is_of_a_copy_only_if_it_cannot_be_the_past() {
         let id = |name: u8| format!("{name:032}").parse::<AnyId>().expect("an id");

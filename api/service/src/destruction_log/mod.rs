@@ -1,4 +1,6 @@
-//! The file of a council's destruction log: lines of JSON outside the database, to which the server only adds.
+//! Reads and appends to a council's destruction log: a file of JSON lines outside the database.
+//!
+//! It records redactions and other protections of cases, so that they can be applied again after an older backup is restored.
 
 pub mod lineage;
 pub mod state;
@@ -18,7 +20,8 @@ use self::store::period_list;
 /// The end of the file's name.
 pub const ENDING: &str = ".destruction.jsonl";
 
-/// A line with the period in which it was written. Version 1.0.0 and `redactions export` name none.
+/// A line of the log, with the [period](lineage) in which it was written. Lines from version 1.0.0 and from `redactions export`
+/// have none.
 #[derive(Debug, Clone, Serialize, Deserialize)]
 pub struct Labelled<T> {
     #[serde(flatten)]
@@ -46,10 +49,7 @@ impl LogFile {
     }
 
     fn lines<T: DeserializeOwned>(&self) -> impl Iterator<Item = T> {
-        self.text
-            .trim_start_matches('\u{feff}')
-            .lines()
-            .filter_map(|line| serde_json::from_str(line).ok())
+        self.text.lines().filter_map(|line| serde_json::from_str(line).ok())
     }
 
     async fn periods(&self, store: &Store) -> Result<Vec<lineage::Period>, StoreError> {
@@ -67,13 +67,15 @@ impl LogFile {
         Ok(self.lines().filter(is_own).map(|it| it.line).collect())
     }
 
-    /// Adds lines in the database's present period. Read them first: a backup of a later period must have their changes.
+    /// Appends lines in the database's current period. Read their content from the database before calling this, so that any
+    /// backup of a later period contains their changes.
     pub async fn add(self, store: &Store, lines: &[impl Serialize]) -> Result<(), StoreError> {
         let period = self.periods(store).await?.pop().map(|it| it.begins);
         self.append(&lines.iter().map(|line| Labelled { line, period }).collect::<Vec<_>>())
     }
 
-    /// Adds the periods that it lacks, and fails also without any if it cannot be written.
+    /// Appends the database's periods that the file lacks. It fails if the file cannot be written, even if there is nothing to
+    /// append.
     pub async fn add_periods(self, store: &Store) -> Result<(), StoreError> {
         let known: Vec<AnyId> = self.lines().map(|it: lineage::Period| it.begins).collect();
         let mut new = self.periods(store).await?;
@@ -106,7 +108,7 @@ impl LogFile {
 /// The text of a file that need not exist yet. A damaged byte spoils only its line.
 pub fn read_or_empty(path: &Path) -> Result<String, StoreError> {
     match std::fs::read(path) {
-        Ok(bytes) => Ok(String::from_utf8_lossy(&bytes).into_owned()),
+        Ok(bytes) => Ok(encoding_rs::UTF_8.decode_with_bom_removal(&bytes).0.into_owned()),
         Err(cause) if matches!(cause.kind(), ErrorKind::NotFound | ErrorKind::NotADirectory) => {
             Ok(String::new())
         }

@@ -10,18 +10,19 @@ use crate::Services;
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct LogState {
-    /// Whether this process has begun a period. Until then its lines could pass for those of another copy.
+    /// Whether this process has begun a [period](super::lineage). Until then, its lines could be mistaken for those of another
+    /// copy of the database.
     pub has_begun: bool,
     pub alerts: Alerts,
 }
 
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
 pub struct Alerts {
-    /// The number of entries and doubts that wait for an operator.
+    /// The number of log entries and open questions that wait for `permanence redactions review`.
     pub waiting: usize,
-    /// Whether the last attempt to read or write it failed.
+    /// Whether the last attempt to read or write the log failed.
     pub is_failing: bool,
-    /// Whether this process had to write it anew.
+    /// Whether this process found the log lost, and wrote it again.
     pub was_lost: bool,
 }
 
@@ -39,7 +40,7 @@ impl LogStates {
         )
     }
 
-    /// Those of all councils together.
+    /// The state of all councils' logs, combined.
     pub fn alerts(&self) -> Alerts {
         let all = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         Alerts {

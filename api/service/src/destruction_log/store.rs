@@ -1,4 +1,5 @@
-//! What a database remembers of the destruction log: its periods, and the decisions on entries that it lacked.
+//! Queries for what the database stores about the destruction log: its own [periods](super::lineage), and the operator's
+//! decisions on log entries that the database lacked.
 
 use chrono::{DateTime, Utc};
 use diesel::prelude::*;
@@ -13,10 +14,10 @@ use serde_json::Value;
 
 use super::lineage::{Database, Period};
 
-/// More events than a migration and the log add between a restore and the start.
+/// An upper bound on the audit events that migrations and the destruction log add between a restore and the server's start.
 const EVENTS_BEFORE_A_START: i64 = 2_000;
 
-/// Oldest first.
+/// The database's periods, oldest first.
 pub async fn period_list(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -39,7 +40,7 @@ pub async fn period_list(
 }
 
 impl Database {
-    /// Read the log first, so that the database has every change that it wrote there.
+    /// Call this after reading the log file, so that the result includes every change that the database has written to the file.
     pub async fn read(
         store: &Store,
         council: &CouncilCode,
@@ -55,7 +56,8 @@ impl Database {
         store.list(read).await
     }
 
-    /// Begins a period in the state that was read, so that a later recovery lies within it.
+    /// Begins a period at the audit position that was read, so that a recovery which is recorded later falls within the new
+    /// period.
     pub async fn begin_period(
         &self,
         store: &Store,
@@ -82,7 +84,8 @@ impl Database {
     }
 }
 
-/// Whether a recovery was recorded in this period. Without one: whether no one has worked since the last recovery.
+/// Whether a restore or a failover was recorded in this period. If there is no period: whether no one has worked with the
+/// database since the last one.
 async fn has_recovered(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -131,12 +134,12 @@ pub async fn decided_create_in_txn(
     Ok(())
 }
 
-/// An entry whose protecting part is applied, and whose opening part waits.
+/// A log entry that both protects data and opens access. The protection has been applied, and the opening waits for an operator.
 #[derive(Clone)]
 pub struct Opening {
     pub entry: String,
     pub is_of_copy: bool,
-    /// The end of the audit trail when it began to wait.
+    /// The last position in the audit log when the entry began to wait.
     pub position: i64,
     pub lines: Value,
 }

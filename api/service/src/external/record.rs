@@ -1,4 +1,4 @@
-//! An id in another system, and where records keep theirs.
+//! The id that a record has in another system, and functions for the list of such ids in a record's `details`.
 
 use std::sync::LazyLock;
 
@@ -36,14 +36,14 @@ pub struct ExternalRef {
 }
 
 impl ExternalRef {
-    /// Whether both are one id, apart from padding.
+    /// Whether both are the same id, ignoring white space around them.
     #[must_use]
     pub fn is_same(&self, other: &Self) -> bool {
         self.system == other.system && identifier::is_same_id(&self.id, &other.id)
     }
 
-    /// An id from a request, as it is stored. If the record has it already, that spelling stays, because the keys of its care
-    /// events contain it.
+    /// Normalises an id from a request for storing. If the record already has this id with other padding, the stored spelling is
+    /// kept, because the keys of its care events contain it.
     #[must_use]
     pub fn read(&self, stored: &[Self]) -> Self {
         let alike = stored.iter().filter(|it| it.is_same(self));
@@ -116,7 +116,7 @@ pub fn distinct(refs: Vec<ExternalRef>) -> Vec<ExternalRef> {
     refs.into_iter().unique().collect()
 }
 
-/// These ids and one more.
+/// Adds an id to a list, unless it is already there.
 #[must_use]
 pub fn with_ref(mut refs: Vec<ExternalRef>, key: ExternalRef) -> Vec<ExternalRef> {
     refs.push(key);

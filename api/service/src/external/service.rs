@@ -28,11 +28,12 @@ pub async fn find<K>(
     Ok(services.store.read(read).await?.map(|id| Id::from(*id.as_uuid())))
 }
 
-/// Makes these the ids of a record. A paper takes them from an earlier paper, because one document can be submitted for
+/// Sets the external ids of a record. A paper takes an id over from an earlier paper, because one document can be submitted for
 /// several bookings.
 ///
 /// # Errors
-/// [`ServiceError::ConflictAt`] if another record of this kind has one of them.
+///
+/// [`ServiceError::ConflictAt`] if another record of this kind has one of the ids.
 pub async fn claim_in_txn(
     tx: &mut Tx,
     caller: &Caller,
@@ -42,9 +43,10 @@ pub async fn claim_in_txn(
     claim_together_in_txn(tx, caller, of.0, &[(of.1, refs)]).await
 }
 
-/// The same for records that exchange ids. Each id keeps the day of its last sync.
+/// Like [`claim_in_txn`] for several records, which may swap ids with each other. Each id keeps the day of its last sync.
 ///
 /// # Errors
+///
 /// As for [`claim_in_txn`].
 pub fn claim_together_in_txn<'a>(
     tx: &'a mut Tx,
@@ -55,36 +57,41 @@ pub fn claim_together_in_txn<'a>(
     Box::pin(async move {
         let mut taken = Vec::new();
         for (record, _) in records {
-            taken.extend(external_ref_take_all_in_txn(tx, &caller.council, (kind, *record)).await?);
+            taken.extend(external_ref_take_all_in_txn(tx, &caller.council, kind, *record).await?);
         }
         let had = |key: &ExternalRef| taken.iter().any(|it| it.0 == key.system && it.1 == key.id);
         for (record, refs) in records {
-            give(tx, caller, (kind, *record), refs, had).await?;
+            assign_ids(tx, caller, kind, *record, refs, had).await?;
         }
         for (system, id, day) in taken {
             if let Some(day) = day {
-                external_ref_set_day_in_txn(tx, &caller.council, (kind, &system, &id), day).await?;
+                external_ref_set_day_in_txn(tx, &caller.council, kind, &system, &id, day).await?;
             }
         }
         Ok(())
     })
 }
 
-/// `had` are the ids that the records had before. These stay, also if another record has one with other padding.
-async fn give(
+/// `had` tells whether the records had an id before. Such an id is kept even if another record has it with other padding.
+async fn assign_ids(
     tx: &mut Tx,
     caller: &Caller,
-    of: (ReferredKind, AnyId),
+    kind: ReferredKind,
+    record: AnyId,
     refs: &[ExternalRef],
     had: impl Fn(&ExternalRef) -> bool,
 ) -> Result<(), ServiceError> {
     for (index, key) in refs.iter().enumerate() {
-        if of.0 == ReferredKind::Paper {
-            external_ref_release_in_txn(tx, &caller.council, of.0, key).await?;
+        if kind == ReferredKind::Paper {
+            external_ref_release_in_txn(tx, &caller.council, kind, key).await?;
         }
         let created = match had(key) {
-            true => external_ref_create_in_txn(tx, &caller.council, of, key).await.map(|()| true),
-            false => external_ref_create_unused_in_txn(tx, &caller.council, of, key).await,
+            true => external_ref_create_in_txn(tx, &caller.council, (kind, record), key)
+                .await
+                .map(|()| true),
+            false => {
+                external_ref_create_unused_in_txn(tx, &caller.council, kind, record, key).await
+            }
         };
         if matches!(created, Ok(false) | Err(StoreError::Duplicate(_))) {
             return Err(ServiceError::conflict_at(

@@ -58,11 +58,12 @@ pub async fn external_ref_create_in_txn(
     Ok(())
 }
 
-/// The same, unless another record has the id with any padding. Returns whether the record got it.
+/// Gives an id to a record, unless another record has the id with any padding. Returns whether the record got it.
 pub(super) async fn external_ref_create_unused_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
-    (kind, record): (ReferredKind, AnyId),
+    kind: ReferredKind,
+    record: AnyId,
     key: &ExternalRef,
 ) -> Result<bool, StoreError> {
     let of_others = with_id!(council, kind, key).filter(external_refs::record_id.ne(record));
@@ -96,11 +97,12 @@ pub async fn external_ref_release_in_txn(
     Ok(())
 }
 
-/// The same; returns the system and the id of each, with the day of its last sync.
+/// Removes all ids of a record. Returns the system and the id of each, with the day of its last sync.
 pub(super) async fn external_ref_take_all_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
-    (kind, record): (ReferredKind, AnyId),
+    kind: ReferredKind,
+    record: AnyId,
 ) -> Result<Vec<(String, String, Option<NaiveDate>)>, StoreError> {
     let rows = external_refs::table
         .filter(external_refs::council.eq(council.as_str()))
@@ -113,7 +115,9 @@ pub(super) async fn external_ref_take_all_in_txn(
 pub(super) async fn external_ref_set_day_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
-    (kind, system, id): (ReferredKind, &str, &str),
+    kind: ReferredKind,
+    system: &str,
+    id: &str,
     synced_on: NaiveDate,
 ) -> Result<(), StoreError> {
     let row = external_refs::table.find((council.as_str(), kind.as_str(), system, id));
@@ -133,7 +137,7 @@ pub async fn external_ref_find(
     Ok(identifier::closest(&key.id, rows, |it| &it.0).map(|it| it.1))
 }
 
-/// These ids of a system as they are stored, with any padding, and the record of each.
+/// Looks up these ids of a system, ignoring padding. Returns each as it is stored, with its record.
 pub async fn external_ref_list(
     conn: &mut Conn,
     council: &CouncilCode,

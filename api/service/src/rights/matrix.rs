@@ -67,14 +67,14 @@ rights! {
 }
 
 impl Right {
-    /// The refusal of a caller who lacks it.
+    /// The error message for a caller who lacks this permission.
     #[must_use]
     pub fn refusal(self) -> String {
         let about = self.about().split(';').next().unwrap_or_default();
         format!("None of your roles has the permission {}, which lets you {about}.", self.as_str())
     }
 
-    /// Whether it gives access to the records of single children, so that restricted cases are hidden from it.
+    /// Whether this permission gives access to the records of individual children, so that restricted cases must be hidden.
     pub fn is_about_children(self) -> bool {
         !matches!(
             self,
@@ -88,7 +88,7 @@ impl Right {
         )
     }
 
-    /// Whether it only reads a case, so that a loan for reading and access in an emergency include it.
+    /// Whether this permission only reads a case, so that emergency access and a loan for reading include it.
     pub fn is_for_emergencies(self) -> bool {
         matches!(
             self,
@@ -353,7 +353,7 @@ fn rights_of(role: Role) -> &'static [(Right, Reach)] {
 pub trait Scope: 'static {
     /// The permission.
     const RIGHT: Right;
-    /// A role that the operation admits without the permission, for all cases. Its handler says for what.
+    /// A role that may call the operation for all cases without having the permission. The handler decides what it may do.
     const OR_ROLE: Option<Role> = None;
 }
 
@@ -385,7 +385,8 @@ mod tests {
         }
     }
 
-    /// The preview of a redaction shows where a text is, also in privileged records.
+    /// The preview of a redaction shows where a text occurs, also in privileged records, so the role must be allowed to read
+    /// them.
     #[test]
     fn a_role_that_redacts_reads_every_kind_of_record() {
         for role in Role::ALL.iter().filter(|role| !reach(**role, Right::RecordsRedact).is_none()) {

@@ -71,7 +71,7 @@ impl Principal {
         of_roles.fold(Reach::NONE, |all, reach| all.and(*reach))
     }
 
-    /// The same for every permission, with one pass over the roles.
+    /// [`Self::reach`] for every permission, in one pass over the roles.
     pub fn reaches(&self) -> Vec<(Right, Reach)> {
         let mut all: Vec<_> = Right::ALL.iter().map(|right| (*right, Reach::NONE)).collect();
         for of_role in self.roles.iter().filter_map(|role| REACHES.get(role)) {

@@ -14,8 +14,8 @@ use serde_json::{Map, Value};
 use super::store_open::open_records;
 use crate::ServiceError;
 
-/// Names each panel, type of request, outcome, fact and tracker of an open record that the old rules have and the new ones
-/// lack, on the day of the record or today. The texts contain no value of a fact.
+/// Describes each panel, type of request, outcome, fact and tracker that an open record uses, and that the old rules define but
+/// the new ones do not. It checks the edition of the record's day and of today. The texts contain no value of a fact.
 pub(super) async fn dropped(
     store: &Store,
     today: NaiveDate,

@@ -25,7 +25,8 @@ struct Activation<'a> {
     previous_sha256: Option<String>,
 }
 
-/// Records the rules with which a server starts. Unlike a reload, a start accepts rules that drop something, with a warning.
+/// Records the rules with which a server starts. If they lack a code that open records use, this only warns, whereas a reload
+/// fails.
 pub async fn record_start(services: &Services) -> Result<(), ServiceError> {
     let dropped = dropped_since_last(&services.store, services.today(), &services.councils).await?;
     for (council, what) in dropped {
@@ -34,7 +35,8 @@ pub async fn record_start(services: &Services) -> Result<(), ServiceError> {
     record(services, &services.councils).await
 }
 
-/// What these councils' rules lack although open records use it, compared with the rules that were last in service.
+/// The codes and facts that open records use and these councils' rules lack, although the rules that were last in service had
+/// them.
 pub async fn dropped_since_last(
     store: &Store,
     today: NaiveDate,

@@ -1,7 +1,7 @@
-//! The versions of the councils' rules: the one in service, the record of earlier ones, and the step from one to the next.
+//! Manages the versions of the councils' rules: reloads them while the server runs, and stores each version that was in service.
 //!
-//! Each request and job gets the latest councils with their own caches when it begins, so its rules never change and it cannot
-//! fill a newer cache. A rulebook is stored under its digest before it is used, because decisions outlive the file.
+//! Each request and job takes the latest councils with their caches when it begins, so its rules never change halfway. A rulebook
+//! is stored under its digest before it is used, because decisions refer to it long after the file is replaced.
 
 mod dropped;
 mod kept;

@@ -13,7 +13,7 @@ use permanence_store::ids::BookingId;
 use super::dropped::dropped;
 use super::kept::record;
 use crate::board::Board;
-use crate::kept::Kept;
+use crate::kept::CouncilCaches;
 use crate::{BookingVersion, ServiceError, Services};
 
 #[derive(Default)]
@@ -27,7 +27,7 @@ pub struct Reloads {
 #[derive(Clone, Default)]
 struct Rules {
     councils: Councils,
-    kept: Arc<Kept>,
+    kept: Arc<CouncilCaches>,
     settled: Arc<Board<Vec<BookingId>>>,
     settled_for_good: Arc<Mutex<BTreeSet<BookingVersion>>>,
     followed_up: Arc<Board<()>>,
@@ -96,15 +96,6 @@ impl Reloads {
 
     pub fn has_failed(&self) -> bool {
         self.has_failed.load(Ordering::Relaxed)
-    }
-
-    /// The metric in the Prometheus text format.
-    pub fn render(&self) -> String {
-        let name = "permanence_reload_failed";
-        let value = u8::from(self.has_failed());
-        format!(
-            "# HELP {name} Whether the last reload failed, so that the earlier rules are still in service.\n# TYPE {name} gauge\n{name} {value}\n"
-        )
     }
 
     fn last(&self) -> MutexGuard<'_, Option<Rules>> {

@@ -31,7 +31,8 @@ pub(super) async fn rulebook_last(
     Ok(on!(conn, get_result(last)).optional()?)
 }
 
-/// Puts a council's rulebook at a position, and returns its id and version; `None` if another server has just done so.
+/// Stores a rulebook as the next one in a council's history, and returns its id and version; `None` if another server has just
+/// done so.
 pub(super) async fn rulebook_activate_in_txn(
     tx: &mut Tx,
     council: &Council,

@@ -1,4 +1,4 @@
-//! The codes and facts that a council's open records use.
+//! Loads the codes and facts that a council's open records use, so that a reload can check that the new rules still define them.
 
 use chrono::NaiveDate;
 use diesel::prelude::*;
@@ -17,7 +17,7 @@ pub(super) struct OpenRecords {
     pub sittings: Vec<(String, NaiveDate)>,
     /// The panel, day, type of request and facts of each undecided booking.
     pub bookings: Vec<(String, NaiveDate, String, Document)>,
-    /// The outcomes of recommendations on these bookings, and of decisions with an open follow-up.
+    /// The outcomes of recommendations on these bookings, and of decisions with an open task.
     pub outcomes: Vec<String>,
     /// The names and values that are set on open cases.
     pub facts: Vec<(String, Document)>,

@@ -1,4 +1,8 @@
-//! Signs: the records that can show an adoption, a death or a move. Retention, sealing and access depend on them.
+//! A *sign* is a record that can show that a child was adopted, died or moved: a care event, a stated fact, a row of an imported
+//! list or a form.
+//!
+//! Retention, sealing and access depend on these events. Signs give all such records one form, so that they can be loaded for
+//! many cases at once.
 
 pub mod moves;
 pub mod store;
@@ -24,7 +28,7 @@ pub const LIST: &str = "list";
 pub const FORM: &str = "form";
 pub const HOLD: &str = "hold";
 
-/// A record that may show or contradict an adoption or a death, or a hold.
+/// A record that may show or contradict an adoption or a death. Holds are loaded in the same form.
 #[derive(Debug, Clone)]
 pub struct Sign {
     pub kind: String,
@@ -33,7 +37,7 @@ pub struct Sign {
     pub content: Value,
 }
 
-/// Signs by their case; a hold on the council has none.
+/// Signs by their case. A hold on the whole council has the key `None`.
 pub type Signs = HashMap<Option<CaseId>, Vec<Sign>>;
 
 pub(crate) fn day_in(record: &Value, member: &str) -> Option<NaiveDate> {
@@ -41,7 +45,7 @@ pub(crate) fn day_in(record: &Value, member: &str) -> Option<NaiveDate> {
 }
 
 impl Sign {
-    /// From a record of this kind as the audit log has it.
+    /// Builds a sign from the JSON of a record in the audit log.
     pub fn of_record(kind: &str, record: &Value) -> Option<Self> {
         let (kind, content) = match kind {
             _ if day_in(record, "withdrawnOn").is_some() => return None,
@@ -72,7 +76,7 @@ impl Sign {
 
     pub fn adopted(&self) -> Option<Adopted> {
         let day = match self.kind.as_str() {
-            // The date of this event is that of the council's decision.
+            // The date of this kind of event is that of the council's decision and not of the order.
             ADOPTION => return Some(Adopted::Undated),
             EPISODE if self.end()?.is_adoption() => {
                 return Some(self.ended_on.map_or(Adopted::Undated, Adopted::On));

@@ -1,4 +1,6 @@
-//! The days on which a child changed home or family. The people of a case have only a first day, and these give the last.
+//! Finds the days on which a child changed placement or was adopted.
+//!
+//! A case records only the first day of each person's role. These moves give the last day, at which the person's access ends.
 
 use std::collections::HashMap;
 
@@ -17,14 +19,14 @@ use super::store::signs_of_cases;
 use super::{EPISODE, Sign};
 use crate::case_people::CasePerson;
 
-/// New staff of carers who are named so shortly before a move are those of the new carers.
+/// A worker of the carers who is named at most this long before a move is taken to work for the new carers.
 const BEFORE_A_MOVE: Days = Days::new(28);
 
 #[derive(Debug, Clone, Default)]
 pub struct Moves {
     /// The days on which the child left a placement, or came back into care. A temporary stay is not among them.
     homes: Vec<NaiveDate>,
-    /// Those on which the child left a children's home, parents or another placement that has no supervising social worker.
+    /// The days on which the child left a children's home, parents or another placement that has no supervising social worker.
     unsupervised: Vec<NaiveDate>,
     /// The days of adoption orders, and of the first return to care after each.
     adoptions: Vec<NaiveDate>,
@@ -69,7 +71,7 @@ impl Moves {
         self.homes.iter().copied().filter(|on| *on > day).min()
     }
 
-    /// From all signs of a case that is in `whole`.
+    /// `signs` must have the case's whole care history: see `whole` in [`signs_of_cases`].
     #[must_use]
     pub fn of(signs: &[Sign], today: NaiveDate) -> Self {
         // An episode that cannot be read may be a move.

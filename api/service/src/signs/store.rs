@@ -1,4 +1,4 @@
-//! Loads the records that can show an adoption or a death, for many cases in one statement.
+//! Loads the [signs](super) of many cases in one statement: the records that can show an adoption, a death or a move.
 
 use chrono::NaiveDate;
 use diesel::prelude::*;
@@ -76,7 +76,8 @@ macro_rules! sign_rows {
     }};
 }
 
-/// The signs of up to 1,000 cases. Every care event and list of the cases in `whole` is a sign.
+/// Loads the signs of up to 1,000 cases. For the cases in `whole`, all care events and imported list rows are loaded, and not
+/// only those about an adoption or a death.
 pub fn signs_of_cases<'a>(
     conn: &'a mut Conn,
     council: &'a CouncilCode,

@@ -1,4 +1,5 @@
-//! Finds the ends of chains from their events, so that a verification does not have to trust `audit_heads`.
+//! Queries that find where audit chains begin and end from the events themselves, so that a verification does not have to trust
+//! the table `audit_heads`.
 
 use std::collections::BTreeSet;
 
@@ -27,10 +28,10 @@ pub async fn audit_row_before(
     Ok(last.map(|(seq, hash)| AuditHead { seq, hash }))
 }
 
-/// The councils that have a head, an event or a record.
+/// The councils that have a row in `audit_heads`, an audit event or any record.
 pub async fn audit_councils_to_verify(conn: &mut Conn) -> Result<Vec<CouncilCode>, StoreError> {
     let mut found = BTreeSet::from_iter(audit_councils(conn).await?);
-    // One step in the index for each council: `DISTINCT` would read every row.
+    // Jumps from one council to the next in the index, because `DISTINCT` would read every row.
     macro_rules! add_those_of {
         ($($table:ident),+) => {$(
             let mut last = String::new();

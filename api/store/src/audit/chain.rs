@@ -8,7 +8,7 @@ use permanence_core::CouncilCode;
 
 use super::read_cases::{insert_on_postgres, insert_on_sqlite};
 use super::record::AuditHead;
-use super::rows::{AuditRow, Recorded};
+use super::rows::{AuditRow, PendingEvents};
 use crate::bulk::{columns, insertion};
 use crate::conn::on;
 use crate::ids::{AnyId, AuditEventId, CaseId, ImportId};
@@ -32,17 +32,18 @@ pub(crate) async fn append_recorded_in_txn(tx: &mut Tx) -> Result<(), StoreError
     Ok(())
 }
 
-/// The most events that are chained to an expected head. If it is wrong, they are hashed and sent twice.
+/// Up to this many events are appended optimistically, assuming that the chain's head has not moved. If it has, they are hashed
+/// and sent again.
 const MAX_EVENTS_ON_EXPECTED: usize = 16;
 
 async fn append_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
-    events: Vec<Recorded>,
+    events: Vec<PendingEvents>,
 ) -> Result<(), StoreError> {
     let are_few = events.len() <= MAX_EVENTS_ON_EXPECTED
-        && events.iter().all(|event| matches!(event, Recorded::One(_)));
-    // Most of the time the last writer was this process.
+        && events.iter().all(|event| matches!(event, PendingEvents::One(_)));
+    // Usually this process was the last writer, so the head that it remembers is still current.
     if let Some(expected) = expected_head(tx, council).and_then(Option::take).filter(|_| are_few)
         && append_at(tx, council, expected, events.clone()).await?
     {
@@ -59,12 +60,12 @@ fn expected_head<'a>(tx: &'a mut Tx, council: &CouncilCode) -> Option<&'a mut Op
     tx.turns.as_mut()?.last_head(council)
 }
 
-/// Locks the head, and appends the events if it is this one. Returns whether it was.
+/// Locks the chain's head, and appends the events if it equals `head`. Returns whether it did.
 async fn append_at(
     tx: &mut Tx,
     council: &CouncilCode,
     head: AuditHead,
-    events: Vec<Recorded>,
+    events: Vec<PendingEvents>,
 ) -> Result<bool, StoreError> {
     let (mut rows, mut reads) = (Vec::with_capacity(events.len()), Vec::new());
     let mut end = head.clone();
@@ -78,7 +79,8 @@ async fn append_at(
             let append = Columns::of(rows).bound_to(&APPEND).bind::<Text, _>(council.as_str());
             let append = append.bind::<BigInt, _>(head.seq).bind::<Binary, _>(&head.hash);
             let append = append.bind::<BigInt, _>(end.seq).bind::<Binary, _>(&end.hash);
-            // Other writers wait for this, so the statements are sent together. Only a head that is locked gets reads.
+            // Other writers wait for the lock on the head, so both statements are sent in one round trip. The cases of reads are
+            // only inserted if the head was the expected one.
             let mut pg = shared.diesel();
             let inserted = diesel_async::RunQueryDsl::execute(Prepared(append), &mut pg);
             let listed = insert_on_postgres(shared, council.as_str(), reads);
@@ -104,9 +106,11 @@ async fn append_at(
     Ok(true)
 }
 
-/// Moves the head and inserts the rows, if the head is the expected one. The columns come first among the values.
+/// The statement that moves the head and inserts the rows, if the head is the expected one. Its first parameters are the columns
+/// of the rows.
 ///
-/// The head is compared in `SET`: a comparison in `WHERE` would not wait for the writer before, whose head it cannot see yet.
+/// The head is compared in `SET`. A comparison in `WHERE` would fail at once instead of waiting for the previous writer, whose
+/// new head is not visible yet.
 static APPEND: LazyLock<String> = LazyLock::new(|| {
     let [council, seq, hash, end_seq, end_hash] =
         [1, 2, 3, 4, 5].map(|it| Columns::NAMES.len() + it);

@@ -1,4 +1,4 @@
-//! Reads from the audit trail what an import changed, so that it can be undone, and what users corrected.
+//! Reads from the audit log what an import changed, so that it can be undone, and what users corrected.
 
 use diesel::{
     BoolExpressionMethods as _, ExpressionMethods as _, QueryDsl as _, SelectableHelper as _,
@@ -17,7 +17,7 @@ pub const IMPORTED: &str = "createImport";
 /// The kinds of record that both imports and users write.
 pub const CORRECTED_KINDS: [&str; 2] = ["case", "care_event"];
 
-/// Those of these cases in which a user has written the case or a care event.
+/// Filters these cases to those in which a user, and not an import, has changed the case or a care event.
 pub async fn audit_cases_corrected(
     conn: &mut Conn,
     council: &CouncilCode,

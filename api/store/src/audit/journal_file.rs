@@ -45,8 +45,8 @@ impl OpenJournal {
         Ok(Self { id, path, file, size: 0, torn: false })
     }
 
-    /// Whether another line can be added. In a file that another program has shortened, new lines would lie before the stored
-    /// position.
+    /// Whether another line can be appended. It cannot if another program has truncated the file, because new lines would lie
+    /// before the position up to which it was read.
     pub(super) fn can_grow(&self) -> bool {
         let open = files::id_and_size(&self.file);
         !self.is_full() && open.is_ok_and(|(id, size)| size >= self.size && self.is_named_like(id))

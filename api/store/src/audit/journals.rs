@@ -1,4 +1,4 @@
-//! How far each journal of reads has been moved to the audit.
+//! Stores how many bytes of each [read journal](super::read_journal) have been moved to the audit log.
 //!
 //! Table `read_journals`.
 

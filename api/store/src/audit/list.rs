@@ -1,4 +1,4 @@
-//! Lists events. Each filter has an index, so that a list does not pass over the reads that it leaves out.
+//! Lists audit events. Most events are reads, so each filter has an index that avoids scanning the events that it excludes.
 
 use diesel::dsl::sql;
 use diesel::sql_types::{BigInt, Bool, Nullable, Text};
@@ -96,7 +96,8 @@ pub fn audit_list<'a>(
 struct Search<'a> {
     council: &'a CouncilCode,
     filter: &'a AuditFilter,
-    /// The case of the filter or of its subject. A row shared by several events is found by it.
+    /// The case that the filter names, or the case of the record that it names. Rows that contain several events can only be
+    /// found by their case.
     case_id: Option<CaseId>,
     /// The rows lie strictly between these positions.
     between: (i64, i64),
@@ -105,7 +106,7 @@ struct Search<'a> {
 }
 
 impl Search<'_> {
-    /// Continues behind this position.
+    /// Continues the search after this position.
     fn pass(&mut self, seq: i64) {
         let (after, before) = self.between;
         self.between =
@@ -117,7 +118,8 @@ impl Search<'_> {
         let operations = &self.filter.operations;
         let mut rows = Vec::new();
         if self.case_id != self.filter.case_id {
-            // No index has both the subject's own rows and the shared rows of its case.
+            // Two queries are needed, because no index covers both the record's own rows and the rows with several events of its
+            // case.
             let filter = &AuditFilter { case_id: self.case_id, ..self.filter.clone() };
             rows = Search { filter, ..*self }.load(conn, operations, None).await?;
             rows.extend(Search { case_id: None, ..*self }.load(conn, operations, None).await?);
@@ -138,7 +140,7 @@ impl Search<'_> {
         Ok(rows)
     }
 
-    /// At least the next `limit` rows of requests that read this case among others, if there are as many.
+    /// The next rows of requests that read this case together with others: at least `limit`, if there are that many.
     async fn shared_reads(
         mut self,
         conn: &mut Conn,
@@ -148,8 +150,16 @@ impl Search<'_> {
         let is_below = |count: usize, limit: i64| i64::try_from(count).is_ok_and(|n| n < limit);
         loop {
             let (between, newest_first) = (self.between, self.newest_first);
-            let positions =
-                rows_with_case(conn, self.council, case_id, between, newest_first, batch).await?;
+            let positions = rows_with_case(
+                conn,
+                self.council,
+                case_id,
+                between.0,
+                between.1,
+                newest_first,
+                batch,
+            )
+            .await?;
             let Some(last) = positions.last() else { return Ok(rows) };
             let found = self.load(conn, &self.filter.operations, Some(&positions)).await?;
             // For a case of another council, SQLite returns positions of that council's chain.
@@ -157,13 +167,13 @@ impl Search<'_> {
             if is_below(positions.len(), batch) || !is_below(rows.len(), self.limit) {
                 return Ok(rows);
             }
-            // The other filters leave out many.
+            // The other filters have excluded many rows, so continue with a larger batch.
             self.pass(*last);
             batch = (batch * 10).min(MAX_POSITIONS);
         }
     }
 
-    /// With `positions`, these take the place of the filters by case and by subject.
+    /// Loads the next matching rows. If `positions` is given, it replaces the filters by case and by record.
     async fn load(
         &self,
         conn: &mut Conn,
@@ -205,7 +215,7 @@ impl Search<'_> {
                 several => query = query.filter(audit_events::operation.eq_any(several)),
             }
             query = query
-                // Not a parameter, so that every plan can use the partial index.
+                // This is a literal and not a parameter, so that the planner can always use the partial index.
                 .filter_if(filter.refused_only, sql::<Bool>("subject_kind = 'refused_attempt'"))
                 .filter_if(filter.changes_only, audit_events::document.is_not_null())
                 .filter_some(filter.from, |at| audit_events::occurred_at.ge(Moment::new(at)))
@@ -235,12 +245,12 @@ async fn positions_of_days(
         #[diesel(sql_type = Nullable<BigInt>)]
         high: Option<i64>,
     }
-    // The changes of one record or case are few.
+    // One record or case has few changes, so narrowing the positions by day would not help.
     let is_narrow = filter.changes_only && (filter.case_id.is_some() || filter.subject.is_some());
     if is_narrow || filter.from.or(filter.until).is_none() {
         return Ok((0, i64::MAX));
     }
-    // As in the index `audit_events_day`.
+    // The expression must match that of the index `audit_events_day`.
     let day = match conn.either() {
         Conn::Pg(_) => "((occurred_at AT TIME ZONE 'UTC')::date - DATE '1970-01-01')",
         Conn::Sqlite(_) => "(occurred_at / 86400000000)",
@@ -274,7 +284,7 @@ async fn row_of(conn: &mut Conn, council: &CouncilCode, seq: i64) -> Result<i64,
     Ok(row.unwrap_or(seq))
 }
 
-/// The case whose shared rows can contain this record.
+/// The case of a record, by which the rows that contain several events are found.
 async fn case_of(
     conn: &mut Conn,
     council: &CouncilCode,

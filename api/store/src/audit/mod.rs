@@ -1,4 +1,4 @@
-//! The audit trail: who changed or read what and why, in a separate hash chain for each council.
+//! The audit log: who changed or read what and why, in a separate hash chain for each council.
 //!
 //! Table `audit_events`, in which both databases reject every change but a [`redaction`]; `audit_heads` contains the head of each chain.
 //! An event is written in the transaction of the change and contains the complete record after it, so any record can be read as
@@ -29,17 +29,17 @@ pub use list::audit_list;
 pub use read::{audit_check, audit_councils, audit_head, audit_state_as_of, audit_state_before};
 use record::{Actor, CaseChanges, Event};
 pub use record::{AuditFilter, CheckedStretch};
-use rows::Recorded;
+use rows::PendingEvents;
 
 /// Collects an event, which is appended to the chain when the transaction commits.
 pub fn audit_record_in_txn(tx: &mut Tx, event: Event) {
-    tx.recorded.push(Recorded::One(Box::new(event)));
+    tx.recorded.push(PendingEvents::One(Box::new(event)));
 }
 
 /// The cases whose records the transaction has changed so far in this operation of this actor.
 pub fn audit_cases_changed_in_txn(tx: &Tx, actor: &Actor, operation: &str) -> Vec<CaseId> {
     let changed = tx.recorded.iter().filter_map(|recorded| match recorded {
-        Recorded::One(event) if event.actor == *actor && event.operation == operation => {
+        PendingEvents::One(event) if event.actor == *actor && event.operation == operation => {
             event.case_id.filter(|_| event.after_document.is_some())
         }
         _ => None,
@@ -49,6 +49,6 @@ pub fn audit_cases_changed_in_txn(tx: &Tx, actor: &Actor, operation: &str) -> Ve
 
 pub fn audit_record_changes_in_txn(tx: &mut Tx, changes: CaseChanges) {
     if !changes.records.is_empty() {
-        tx.recorded.push(Recorded::Together(changes));
+        tx.recorded.push(PendingEvents::Together(changes));
     }
 }

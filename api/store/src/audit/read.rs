@@ -1,4 +1,4 @@
-//! Reads the audit trail: its heads, earlier states of records, and verification of the chain.
+//! Reads the audit log: its heads, earlier states of records, and verification of the chain.
 
 use chrono::{DateTime, Utc};
 use diesel::{
@@ -11,7 +11,7 @@ use super::list::audit_list;
 use super::read_cases::{CasesAhead, MANY_CASES, is_searchable};
 use super::record::{AuditEvent, AuditFilter, AuditHead, CheckedStretch};
 use super::recovery::RECOVERY;
-use super::redaction::Listed;
+use super::redaction::RedactedEvents;
 use super::rows::AuditRow;
 use crate::conn::on;
 use crate::ids::AnyId;
@@ -88,10 +88,10 @@ pub async fn audit_check(
     let mut good = after.unwrap_or(AuditHead { seq: 0, hash: GENESIS.to_vec() });
     let until = good.seq.saturating_add(limit);
     let (mut skipped, mut redacted) = (0, 0);
-    let mut listed = Listed::default();
+    let mut listed = RedactedEvents::default();
     loop {
         let mut rows = chain_after(conn, council, good.seq, until, limit).await?;
-        // No row ends within this section: the next row, if there is one, extends beyond it.
+        // No row ends within this range of positions, so load the next row, which extends beyond it.
         if rows.is_empty() && good.seq < until {
             rows = chain_after(conn, council, good.seq, i64::MAX, 1).await?;
         }

@@ -1,4 +1,5 @@
-//! The cases of the rows of [`shared_reads`](super::shared_reads), and the search for these rows by case.
+//! Stores which cases a request has read, for the audit rows of [`shared_reads`](super::shared_reads), and finds these rows by
+//! case.
 //!
 //! Table `audit_reads`. The databases differ here, because only PostgreSQL can index an array. SQLite has the ids in one BLOB,
 //! and the table `audit_read_cases` in place of the index.
@@ -50,7 +51,8 @@ struct Packed {
 pub(super) struct CasesAhead(HashMap<i64, Vec<CaseId>>);
 
 impl CasesAhead {
-    /// The cases of `row`; none if they are missing. A query also loads those of the `next` rows, until it has `wanted` cases.
+    /// The cases of `row`; empty if they are missing. To save queries, it also loads those of the `next` rows, up to `wanted`
+    /// cases.
     pub(super) async fn take(
         &mut self,
         conn: &mut Conn,
@@ -107,7 +109,8 @@ pub(super) async fn rows_with_case(
     conn: &mut Conn,
     council: &CouncilCode,
     case_id: CaseId,
-    (after, before): (i64, i64),
+    after: i64,
+    before: i64,
     newest_first: bool,
     limit: i64,
 ) -> Result<Vec<i64>, StoreError> {
@@ -131,7 +134,8 @@ pub(super) async fn rows_with_case(
     Ok(found.into_iter().map(|row| row.seq).collect())
 }
 
-/// Whether the search finds this row for each of its cases. PostgreSQL keeps its index by itself.
+/// Whether SQLite's table `audit_read_cases` has this row for each of its cases. On PostgreSQL it is always true, because a real
+/// index is used.
 pub(super) fn is_searchable(
     conn: &mut Conn,
     seq: i64,
@@ -148,7 +152,8 @@ pub(super) fn is_searchable(
     Ok(missing.is_empty())
 }
 
-/// One statement for all rows. An array cannot contain arrays of different lengths, so each row names its part of all cases.
+/// Inserts all rows in one statement. PostgreSQL has no arrays of arrays with different lengths, so all cases are sent as one
+/// array, of which each row names a range.
 pub(super) async fn insert_on_postgres(
     shared: &PgConn,
     council: &str,
@@ -176,7 +181,8 @@ pub(super) async fn insert_on_postgres(
     diesel_async::RunQueryDsl::execute(Prepared(insert), &mut shared.diesel()).await
 }
 
-/// One statement for each case. For a trigger, SQLite would first copy every page that it changes, to be able to undo it.
+/// Fills the search table with one statement for each case. A trigger would be slower, because SQLite would first copy every page
+/// that it changes.
 pub(super) fn insert_on_sqlite(
     sqlite: &mut SqliteConn,
     council: &str,

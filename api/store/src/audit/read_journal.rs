@@ -1,7 +1,7 @@
 //! The read journal: records who read which case before the response is sent, without a database commit for each read.
 //!
 //! A read is one line appended to a file of this process. The operating system keeps the file, so a killed process loses nothing.
-//! [`ReadJournal::drain`] moves lines to the audit trail in batches and stores its position in the same transaction, so no read
+//! [`ReadJournal::drain`] moves lines to the audit log in batches and stores its position in the same transaction, so no read
 //! is lost or moved twice.
 //! The file of a stopped process is recognised by its free lock, and moved by the next process that starts.
 //!
@@ -33,7 +33,7 @@ use serde::{Deserialize, Serialize};
 use super::journal_file::{OpenJournal, name_of, read_lines};
 use super::journals::{position_forget_in_txn, position_get, position_move_in_txn};
 use super::record::{Actor, Event};
-use super::rows::Recorded;
+use super::rows::PendingEvents;
 use crate::ids::{CaseId, JournalId};
 use crate::{Conn, Store, StoreError, Tx};
 
@@ -54,15 +54,15 @@ pub struct CaseRead {
     pub request_id: Option<String>,
 }
 
-/// What a request without a change did.
+/// The kind of audit event for a request that changed nothing.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum ReadKind {
     #[default]
     Case,
-    /// It was refused the cases, or an operation.
+    /// The request was refused access to cases or to an operation.
     RefusedAttempt,
-    /// It read the audit log, or the part about a case.
+    /// The request read the audit log, or its events about a case.
     AuditLog,
 }
 
@@ -83,27 +83,27 @@ pub struct ReadJournal {
 #[derive(Default)]
 struct Journals {
     open: HashMap<CouncilCode, OpenJournal>,
-    /// Journals whose files were removed; they end when their lines are in the audit trail.
+    /// Journals whose files were removed; they end when their lines are in the audit log.
     removed: Vec<(CouncilCode, OpenJournal)>,
 }
 
-/// A journal to move.
-struct Waiting {
+/// A journal whose lines are to be moved to the audit log.
+struct PendingJournal {
     council: CouncilCode,
     id: JournalId,
     /// For the journal of a stopped process, this also holds its lock.
     file: File,
-    then: Then,
+    then: AfterMove,
 }
 
 /// What happens to a journal when its lines have been moved.
 #[derive(Clone, PartialEq, Eq)]
-enum Then {
-    /// This process still writes to it.
+enum AfterMove {
+    /// This process still writes to the journal.
     Keep,
-    /// Its process has ended or uses another one.
+    /// The journal's process has ended, or writes to a newer journal.
     Delete(PathBuf),
-    /// Its file no longer has a name.
+    /// The journal's file has already been removed.
     Forget,
 }
 
@@ -117,7 +117,7 @@ impl ReadJournal {
     /// Checks that reads can be recorded.
     pub fn check(&self) -> Result<(), StoreError> {
         crate::private::create_folder(&self.folder)?;
-        // Several checks can run at once.
+        // The name is unique, because several checks can run at once.
         let file = self.folder.join(format!("{}.check", crate::ids::AnyId::generate()));
         let written = std::fs::write(&file, "written");
         Ok(written.and(std::fs::remove_file(&file))?)
@@ -158,7 +158,7 @@ impl ReadJournal {
         journal.append(&line)
     }
 
-    /// Moves recorded reads to the audit trail and returns their number.
+    /// Moves recorded reads to the audit log and returns their number.
     ///
     /// # Errors
     ///
@@ -168,9 +168,9 @@ impl ReadJournal {
         for journal in self.waiting()? {
             moved += move_journal(store, &journal).await?;
             match &journal.then {
-                Then::Keep => continue,
-                Then::Delete(path) => std::fs::remove_file(path)?,
-                Then::Forget => {
+                AfterMove::Keep => continue,
+                AfterMove::Delete(path) => std::fs::remove_file(path)?,
+                AfterMove::Forget => {
                     let mut journals = self.journals.lock().unwrap_or_else(PoisonError::into_inner);
                     journals.removed.retain(|(_, removed)| removed.id != journal.id);
                 }
@@ -183,7 +183,7 @@ impl ReadJournal {
         Ok(moved)
     }
 
-    /// Moves reads to the audit trail at regular intervals, and calls `moved` each time; errors are logged and retried.
+    /// Moves reads to the audit log at regular intervals, and calls `moved` each time; errors are logged and retried.
     pub async fn drain_forever(&self, store: &Store, every: Duration, moved: impl Fn()) {
         loop {
             match self.drain(store).await {
@@ -198,18 +198,20 @@ impl ReadJournal {
     }
 
     /// Journals that can have lines to move: those of this process and of stopped processes.
-    fn waiting(&self) -> Result<Vec<Waiting>, StoreError> {
+    fn waiting(&self) -> Result<Vec<PendingJournal>, StoreError> {
         let mut waiting = Vec::new();
         let mut own = Vec::new();
         {
             let journals = self.journals.lock().unwrap_or_else(PoisonError::into_inner);
             let open =
-                journals.open.iter().map(|(council, journal)| (council, journal, Then::Keep));
-            let removed =
-                journals.removed.iter().map(|(council, journal)| (council, journal, Then::Forget));
+                journals.open.iter().map(|(council, journal)| (council, journal, AfterMove::Keep));
+            let removed = journals
+                .removed
+                .iter()
+                .map(|(council, journal)| (council, journal, AfterMove::Forget));
             for (council, journal, then) in open.chain(removed) {
                 let (council, file) = (council.clone(), journal.file.try_clone()?);
-                waiting.push(Waiting { council, id: journal.id, file, then });
+                waiting.push(PendingJournal { council, id: journal.id, file, then });
                 own.push(journal.id);
             }
         }
@@ -227,7 +229,7 @@ impl ReadJournal {
                 continue;
             };
             if permanence_os::files::try_lock(&file).is_ok() {
-                waiting.push(Waiting { council, id, file, then: Then::Delete(path) });
+                waiting.push(PendingJournal { council, id, file, then: AfterMove::Delete(path) });
             }
         }
         waiting.sort_by_key(|journal| journal.id);
@@ -236,7 +238,7 @@ impl ReadJournal {
 }
 
 /// Moves all complete lines of a journal.
-async fn move_journal(store: &Store, journal: &Waiting) -> Result<usize, StoreError> {
+async fn move_journal(store: &Store, journal: &PendingJournal) -> Result<usize, StoreError> {
     let (council, id) = (journal.council.clone(), journal.id);
     let mut position =
         store.read(async |conn: &mut Conn| position_get(conn, &council, id).await).await?;
@@ -250,7 +252,7 @@ async fn move_journal(store: &Store, journal: &Waiting) -> Result<usize, StoreEr
             .into_iter()
             .flat_map(|read| read.into_recorded(&journal.council))
             .collect::<Vec<_>>();
-        let count: usize = events.iter().map(Recorded::count).sum();
+        let count: usize = events.iter().map(PendingEvents::count).sum();
         let council = journal.council.clone();
         let after = position + length;
         let mine = store
@@ -279,7 +281,7 @@ async fn move_journal(store: &Store, journal: &Waiting) -> Result<usize, StoreEr
 }
 
 impl ReadKind {
-    /// The `subject_kind` of its events.
+    /// The `subject_kind` of the audit events for this kind of read.
     pub fn as_str(self) -> &'static str {
         match self {
             Self::Case => "case",
@@ -290,7 +292,7 @@ impl ReadKind {
 }
 
 impl Line {
-    fn into_recorded(self, council: &CouncilCode) -> Vec<Recorded> {
+    fn into_recorded(self, council: &CouncilCode) -> Vec<PendingEvents> {
         let Self { read, kind } = self;
         let event = |case_id: Option<CaseId>| Event {
             council: council.clone(),
@@ -306,11 +308,11 @@ impl Line {
             request_id: read.request_id.clone(),
         };
         if read.cases.is_empty() && kind != ReadKind::Case {
-            return vec![Recorded::One(Box::new(event(None)))];
+            return vec![PendingEvents::One(Box::new(event(None)))];
         }
         if read.cases.len() > 1 && kind != ReadKind::AuditLog {
-            return vec![Recorded::Reads(Box::new(event(None)), read.cases)];
+            return vec![PendingEvents::Reads(Box::new(event(None)), read.cases)];
         }
-        read.cases.iter().map(|id| Recorded::One(Box::new(event(Some(*id))))).collect()
+        read.cases.iter().map(|id| PendingEvents::One(Box::new(event(Some(*id))))).collect()
     }
 }

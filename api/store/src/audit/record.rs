@@ -10,7 +10,7 @@ use crate::ids::{AnyId, AuditEventId, CaseId, ImportId};
 pub struct Actor {
     /// The caller's id at the token issuer; `job:` and the name for a job.
     pub id: String,
-    /// The role that permitted it.
+    /// The role that permitted the action.
     pub role: Option<String>,
 }
 

@@ -1,9 +1,11 @@
-//! Records that the database was restored, or that another copy of it took over.
+//! Records a *recovery* in the audit log: the database was restored from a backup, or a replica took over.
 //!
-//! Its latest changes may then be lost, although other systems and the servers' caches have seen them. So no position in a chain
-//! is used again: each chain continues beyond every position that it can have had, with an event that says so. Anything that
-//! asks for the events after a position then gets this event and all later ones. Only a position that is kept outside the
-//! database needs a check, because it can come from a copy that lacked some of the earlier events.
+//! The latest changes may then be lost, although other systems and the servers' caches have seen them. So no position in a chain
+//! is ever used again: each chain jumps beyond every position that it can have had, and continues with a recovery event. A client
+//! that asks for the events after a lost position then gets the recovery event and all later ones.
+//!
+//! A position that was kept outside the database still needs [`recovery_is_lost`], because it can come from another restored
+//! copy.
 
 use permanence_core::CouncilCode;
 use serde::{Deserialize, Serialize};
@@ -17,16 +19,16 @@ use crate::{Conn, StoreError, Tx};
 
 const LOG_TARGET: &str = "permanence_api::audit::store_recovery";
 
-/// The type of record of these events. They are the only ones before which positions are left out.
+/// The kind of record of recovery events. Only before such an event may positions be skipped.
 pub(crate) const RECOVERY: &str = "recovery";
 
-/// Their operation.
+/// The operation of recovery events.
 pub const RECOVER: &str = "recoverDatabase";
 
-/// No copy is put back within this many microseconds after the recovery of another one.
+/// The assumed minimum time between two recoveries, in microseconds.
 const BETWEEN_RECOVERIES: i64 = 100_000;
 
-/// The document of such an event.
+/// The document of a recovery event.
 #[derive(Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 struct Recovery {
@@ -34,13 +36,14 @@ struct Recovery {
     last_kept_seq: i64,
 }
 
-/// Appends the event to the chain of every council. It comes before anything else that the transaction records.
+/// Appends a recovery event to the chain of every council, before anything else that the transaction records.
 pub async fn recovery_record_in_txn(tx: &mut Tx) -> Result<(), StoreError> {
     let now = Clock::System.now();
     for council in audit_councils(tx).await? {
         let last_kept_seq = advance_head(tx, &council, 0).await?.seq;
-        // The lost positions are unknown, and the same backup can be restored twice. But a chain grows by less than one event in
-        // a microsecond, so it is always behind the clock. The numbers stay exact in JavaScript until the year 2255.
+        // The chain jumps to the current time in microseconds. That is beyond every lost position, even if the same backup is
+        // restored twice, because a chain grows by less than one event in a microsecond. The numbers stay exact in JavaScript
+        // until the year 2255.
         advance_head(tx, &council, (now.timestamp_micros() - last_kept_seq).max(0)).await?;
         tracing::warn!(
             target: LOG_TARGET, %council,
@@ -65,11 +68,11 @@ pub async fn recovery_record_in_txn(tx: &mut Tx) -> Result<(), StoreError> {
     append_recorded_in_txn(tx).await
 }
 
-/// Whether a position comes from a recovery that this chain does not have. That recovery can have lacked events that this chain
-/// has, and the position does not say which.
+/// Whether a position was issued after a recovery that this database does not know of, because it has since been restored again.
+/// A client with such a position may have missed events that this chain has.
 ///
-/// Such a position lies in the gap before a recovery, like those of the lost changes that followed the last kept event. But
-/// these count on from that event, far behind the clock, whereas a recovery begins at the time at which it happened.
+/// The position lies in the gap before a recovery event, as do those of ordinary lost changes. They can be told apart: lost
+/// changes continue from the last kept event, whereas positions after a recovery are close to its time in microseconds.
 pub async fn recovery_is_lost(
     conn: &mut Conn,
     council: &CouncilCode,

@@ -1,8 +1,8 @@
-//! Removes content from the audit trail without changing a hash.
+//! Removes content from the audit log without breaking its hash chain.
 //!
-//! A redaction changes `document` and `why` of earlier events, which then differ from their hashes. Its own event lists each of
-//! them with its hash and with the digest that it has now, so the chain protects their new content as it did the old.
-//! The databases allow the change only after that event, and only if the row names it in `redacted_by`.
+//! A redaction changes `document` and `why` of earlier events, which then no longer match their hashes. So the redaction's own
+//! event lists each changed event with its original hash and the digest of its new content, and the chain protects that list. The
+//! databases allow the change only after that event is written, and only if the changed row names it in `redacted_by`.
 
 use std::collections::{BTreeMap, HashMap};
 
@@ -32,13 +32,13 @@ pub const REDACTED_BY: &str = "decideRedaction";
 const EVENTS: &str = "events";
 
 /// An event with its stored hash, and the digest that its content has now.
-pub(crate) struct Digested {
+pub(crate) struct EventDigest {
     pub(super) seq: i64,
     pub(super) hash: Vec<u8>,
     pub(super) digest: Vec<u8>,
 }
 
-/// The same in the document of a redaction.
+/// A [`EventDigest`] event as it is stored in the document of a redaction.
 #[derive(PartialEq, Serialize, Deserialize)]
 struct Entry {
     seq: i64,
@@ -46,22 +46,23 @@ struct Entry {
     digest: String,
 }
 
-impl From<&Digested> for Entry {
-    fn from(event: &Digested) -> Self {
+impl From<&EventDigest> for Entry {
+    fn from(event: &EventDigest) -> Self {
         Self { seq: event.seq, hash: hex::encode(&event.hash), digest: hex::encode(&event.digest) }
     }
 }
 
-/// The events that the last redaction of a row lists.
+/// The changed events that a redaction lists, against which a verification checks a redacted row.
 #[derive(Default)]
-pub(crate) struct Listed {
-    /// The redaction whose entries are kept, because the next redacted row is likely to name it too.
+pub(crate) struct RedactedEvents {
+    /// The position of the redaction whose list is loaded. It is kept because the next redacted row probably names the same
+    /// redaction.
     loaded: Option<i64>,
     entries: HashMap<i64, Entry>,
     applies: bool,
 }
 
-impl Listed {
+impl RedactedEvents {
     pub(super) async fn load_for(
         &mut self,
         conn: &mut Conn,
@@ -75,7 +76,7 @@ impl Listed {
             .filter(audit_events::subject_kind.eq(REDACTION))
             .select(audit_events::document);
         let document: Option<Option<String>> = on!(conn, get_result(redaction)).optional()?;
-        // A damaged list accepts nothing, so the verification reports the row.
+        // A damaged list counts as empty, so the verification reports the row.
         let entries = document.flatten().and_then(|document| {
             let mut document: Value = serde_json::from_str(&document).ok()?;
             Vec::<Entry>::deserialize(document.get_mut(EVENTS)?.take()).ok()
@@ -85,7 +86,7 @@ impl Listed {
         Ok(())
     }
 
-    pub(super) fn accepts(&self, event: &Digested) -> bool {
+    pub(super) fn accepts(&self, event: &EventDigest) -> bool {
         match self.entries.get(&event.seq).filter(|_| self.applies) {
             Some(entry) => *entry == Entry::from(event),
             None => event.digest == event.hash,
@@ -93,7 +94,7 @@ impl Listed {
     }
 }
 
-/// The changes in one row of the log. A redaction may edit `why`, and the document of each event.
+/// The events in one row of the audit log, prepared for editing. A redaction may edit `why`, and the document of each event.
 #[derive(Clone)]
 pub struct Changes {
     row: AuditRow,
@@ -154,15 +155,16 @@ pub async fn audit_lock_in_txn(tx: &mut Tx, council: &CouncilCode) -> Result<(),
     advance_head(tx, council, 0).await.map(drop)
 }
 
-/// Stores the edited changes, after the events that the transaction has recorded and that of the redaction.
+/// Appends the transaction's events and the redaction's event, and then stores the edited rows.
 ///
-/// Returns the position of an event that had been altered before: a redaction would hide that, so the caller must roll back.
+/// If an event had been tampered with before, its position is returned. The redaction would hide the tampering, so the caller
+/// must roll back.
 pub async fn audit_redact_in_txn(
     tx: &mut Tx,
     mut redaction: Event,
     edited: &[Changes],
 ) -> Result<Option<i64>, StoreError> {
-    let (mut listed, mut entries, mut rows) = (Listed::default(), Vec::new(), Vec::new());
+    let (mut listed, mut entries, mut rows) = (RedactedEvents::default(), Vec::new(), Vec::new());
     for changes in edited {
         listed.load_for(tx, &changes.row).await?;
         if let Some(altered) = changes.row.digests()?.iter().find(|event| !listed.accepts(event)) {
@@ -195,7 +197,7 @@ pub async fn audit_redact_in_txn(
 }
 
 impl AuditEvent {
-    /// Whether it is about a request for a redaction that has removed nothing: one that waits, or was rejected.
+    /// Whether this event is about a request for a redaction that has removed nothing, because it is pending or was rejected.
     #[must_use]
     pub fn is_idle_redaction(&self) -> bool {
         let lists_events = |text: &str| {
@@ -204,7 +206,8 @@ impl AuditEvent {
         self.subject_kind == REDACTION && !self.document.as_deref().is_some_and(lists_events)
     }
 
-    /// Replaces the record by its id and version, which a shared row needs. An event without a document would be a read.
+    /// Reduces the event's document to the record's id and version, which a row with several events needs. The document cannot be
+    /// removed, because an event without one means a read.
     pub fn remove_record(&mut self) {
         self.document = Some(self.without_record());
     }

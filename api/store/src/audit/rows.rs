@@ -1,4 +1,4 @@
-//! Rows of the audit trail: how events are hashed, and how several events share a row.
+//! Rows of the audit log: how events are hashed, and how several events share a row.
 //!
 //! An import changes many records of a case at the same time, and their events share a row.
 //! `document` is a list of the type and content of each record; `marks` contains the id and hash of each event.
@@ -15,7 +15,7 @@ use uuid::Uuid;
 use super::read_cases::ReadCases;
 use super::record::{Actor, AuditEvent, AuditHead, CaseChanges, Event};
 use super::recovery::RECOVERY;
-use super::redaction::{Digested, Listed};
+use super::redaction::{EventDigest, RedactedEvents};
 use crate::ids::{AnyId, AuditEventId, CaseId, ImportId};
 use crate::schema::audit_events;
 use crate::{Moment, StoreError};
@@ -94,7 +94,7 @@ impl AuditRow {
         Ok(row)
     }
 
-    /// Builds the shared row of all events of these changes; `first` is the position of the first event.
+    /// Builds one row for all events of these changes; `first` is the position of the first event.
     pub(crate) fn together(changes: CaseChanges, first: i64, prev_hash: Vec<u8>) -> Self {
         let CaseChanges { council, records, .. } = changes;
         let subject = records.first();
@@ -203,10 +203,10 @@ impl AuditRow {
     }
 
     /// Each event of the row with its stored hash, and the digest that its content has now.
-    pub(super) fn digests(&self) -> Result<Vec<Digested>, StoreError> {
+    pub(super) fn digests(&self) -> Result<Vec<EventDigest>, StoreError> {
         let Some(marks) = &self.marks else {
             let digest = self.own_digest().to_vec();
-            return Ok(vec![Digested { seq: self.seq, hash: self.hash.clone(), digest }]);
+            return Ok(vec![EventDigest { seq: self.seq, hash: self.hash.clone(), digest }]);
         };
         let mut before = self.prev_hash.clone();
         let digested = self.shared_events(marks)?.into_iter().map(|event| {
@@ -220,14 +220,14 @@ impl AuditRow {
             };
             let digest = self.digest(&before, &own).to_vec();
             before.clone_from(&event.hash);
-            Digested { seq: event.seq, hash: event.hash, digest }
+            EventDigest { seq: event.seq, hash: event.hash, digest }
         });
         Ok(digested.collect())
     }
 
-    /// Verifies the events of this row and advances `good` to the last valid one. An event may differ from its hash only as
-    /// `listed` says. Returns the number of those, or `None` unless all are valid.
-    pub(crate) fn follow(&self, good: &mut AuditHead, listed: &Listed) -> Option<i64> {
+    /// Verifies the events of this row, and advances `good` to the last valid one. An event may differ from its hash only if a
+    /// redaction in `listed` accounts for that. Returns the number of redacted events, or `None` if an event is invalid.
+    pub(crate) fn follow(&self, good: &mut AuditHead, listed: &RedactedEvents) -> Option<i64> {
         if self.prev_hash != good.hash {
             return None;
         }
@@ -306,14 +306,14 @@ impl AuditRow {
 
 /// Events collected by a transaction until just before its commit.
 #[derive(Clone)]
-pub(crate) enum Recorded {
+pub(crate) enum PendingEvents {
     One(Box<Event>),
     Together(CaseChanges),
-    /// The event of a request without a case, and the cases that it read.
+    /// An event without a case id for the whole request, and the cases that the request read.
     Reads(Box<Event>, Vec<CaseId>),
 }
 
-impl Recorded {
+impl PendingEvents {
     pub(crate) fn council(&self) -> &CouncilCode {
         match self {
             Self::One(event) | Self::Reads(event, _) => &event.council,
@@ -321,7 +321,7 @@ impl Recorded {
         }
     }
 
-    /// Number of positions that they need in the chain.
+    /// The number of positions that these events take in the chain.
     pub(crate) fn count(&self) -> usize {
         match self {
             Self::One(_) => 1,
@@ -330,7 +330,7 @@ impl Recorded {
         }
     }
 
-    /// Builds their row. The cases of a read are stored apart from it, and are added to `reads`.
+    /// Builds the row for these events. The cases of a read are stored in another table, so they are added to `reads`.
     pub(super) fn row(
         self,
         first: i64,

@@ -1,10 +1,9 @@
-//! The row of a request that read several cases.
+//! Stores the reads of several cases by one request as a single row of the audit log. With a row for each case, a page of 50
+//! cases would take more than 20 KB.
 //!
-//! It takes one position in the chain for each case. It has no `document` and no case; `marks` is the number of its cases, which
-//! are in [`read_cases`](super::read_cases). Its `seq`, `id` and `hash` are those of its last event, and that hash is over the
-//! previous hash, the columns and all the cases. The ids and hashes of its other events are derived from these.
-//!
-//! With a row for each case, a page of 50 would take more than 20 KB.
+//! The row takes one position in the chain for each case. It has no `document` and no case id. `marks` holds the number of cases,
+//! and their ids are in [`read_cases`](super::read_cases). The row's `seq`, `id` and `hash` are those of its last event; the hash
+//! covers the previous hash, the columns and all the cases. The ids and hashes of the other events are derived from these.
 
 use sha2::{Digest as _, Sha256};
 use uuid::Uuid;
@@ -30,13 +29,13 @@ impl AuditRow {
         Ok(row)
     }
 
-    /// The number of its cases; `None` for any other kind of row.
+    /// The number of cases that this row records as read; `None` for any other kind of row.
     pub(super) fn read_count(&self) -> Option<usize> {
         let marks = self.marks.as_deref().filter(|_| self.document.is_none())?;
         usize::try_from(u32::from_be_bytes(marks.try_into().ok()?)).ok()
     }
 
-    /// Each of its cases with the position of its event, in order.
+    /// Pairs each case of this row with the position of its event, in order.
     pub(super) fn positions(&self, cases: Vec<CaseId>) -> Result<Vec<(i64, CaseId)>, StoreError> {
         let first = self
             .first_read(&cases)
@@ -44,7 +43,7 @@ impl AuditRow {
         Ok((first..).zip(cases).collect())
     }
 
-    /// The event at one of these positions.
+    /// The event for the read of one case of this row.
     pub(super) fn read_event(&self, seq: i64, case_id: CaseId) -> AuditEvent {
         let hash = if seq == self.seq {
             self.hash.clone()
@@ -52,7 +51,7 @@ impl AuditRow {
             let hash = Sha256::new().chain_update(b"read").chain_update(&self.hash);
             hash.chain_update(seq.to_be_bytes()).finalize().to_vec()
         };
-        // Only the random end of the id changes.
+        // The event's id is derived from the row's id by changing only its random bits.
         let id = self.id.as_uuid().as_u128() ^ u128::from(self.seq.abs_diff(seq));
         AuditEvent {
             seq,
@@ -78,7 +77,7 @@ impl AuditRow {
             && self.hash == with_cases(&self.own_digest(), cases)
     }
 
-    /// The position of the first case, if their number is right.
+    /// The position of the row's first event; `None` if the number of cases does not match the row.
     fn first_read(&self, cases: &[CaseId]) -> Option<i64> {
         let count = self.read_count().filter(|count| *count == cases.len())?;
         Some(self.seq - i64::try_from(count).ok()? + 1)
@@ -90,7 +89,7 @@ fn with_cases(digest: &[u8], cases: &[CaseId]) -> Vec<u8> {
     hash.chain_update(packed(cases)).finalize().to_vec()
 }
 
-/// The ids in 16 bytes each.
+/// The case ids as one BLOB, with 16 bytes for each.
 pub(super) fn packed(cases: &[CaseId]) -> Vec<u8> {
     let ids: Vec<[u8; 16]> = cases.iter().map(|id| *id.as_uuid().as_bytes()).collect();
     ids.into_flattened()

@@ -16,13 +16,13 @@ use crate::migrations::{self, Migrating, folder_of};
 use crate::sqlite::{self, SqliteConn};
 use crate::{StoreError, copies, private};
 
-/// What the name of a file ends with once its records have moved.
+/// The suffix that the SQLite file gets once its records have moved to PostgreSQL.
 const MOVED: &str = ".moved-to-postgres";
 
-/// The same for an empty file that stays when the operator deletes the moved one.
+/// The suffix of an empty marker file, which stays even if the operator deletes the renamed SQLite file.
 const MARK: &str = ".is-now-in-postgres";
 
-/// Why nothing was copied. No text has the content of a row.
+/// Why nothing was copied. No message contains the content of a row.
 #[derive(Debug, thiserror::Error)]
 pub enum MoveError {
     #[error("a program uses the SQLite database; stop the server first")]
@@ -70,13 +70,13 @@ pub enum Progress<'a> {
     NotFilled(&'a str),
 }
 
-/// Where a file is once its records have moved.
+/// The path to which an SQLite file is renamed once its records have moved.
 #[must_use]
 pub fn set_aside(file: &Path) -> PathBuf {
     copies::beside(&copies::target(file), MOVED)
 }
 
-/// Why no database may be created or restored as this file, if its records have moved.
+/// If the records of this SQLite file have moved to PostgreSQL, the message that refuses to create or restore a database there.
 #[must_use]
 pub fn has_moved(file: &Path) -> Option<String> {
     let mark = copies::beside(&copies::target(file), MARK);
@@ -92,7 +92,7 @@ impl Source {
     /// # Errors
     /// [`MoveError::InUse`] if another program has the file open, even if it is idle.
     pub fn lock(file: &Path) -> Result<Self, MoveError> {
-        // A mapped file would count as the memory of this process.
+        // Memory mapping is turned off, because a mapped file would count as the memory of this process.
         const LOCK: &str = "PRAGMA mmap_size = 0; PRAGMA busy_timeout = 500; PRAGMA locking_mode = EXCLUSIVE; \
             BEGIN EXCLUSIVE; COMMIT; PRAGMA wal_checkpoint(TRUNCATE)";
         let lock = || {
@@ -107,9 +107,11 @@ impl Source {
         }
     }
 
-    /// Copies all rows, and compares them. If the target has exactly these rows already, an earlier run has got this far.
+    /// Copies all rows to PostgreSQL, and reads them back to compare them. If the target already has exactly these rows from an
+    /// earlier run, that is a success too.
     ///
     /// # Errors
+    ///
     /// The target is then as it was before, unless the answer to the commit was lost.
     pub fn copy_to(
         &mut self,
@@ -134,7 +136,7 @@ impl Source {
         })
     }
 
-    /// The number of rows, if they are the same afterwards.
+    /// Copies one table, and returns its number of rows; `None` if the rows in both databases differ afterwards.
     fn copy(
         &mut self,
         table: &Table,
@@ -164,7 +166,7 @@ impl Source {
         let renamed = std::fs::rename(&file, &aside);
         drop(self.conn);
         renamed.or_else(|_| std::fs::rename(&file, &aside))?;
-        // The log was emptied with the lock.
+        // The write-ahead log was emptied when the file was locked, so these files hold no data.
         drop(["-wal", "-shm"].map(|end| copies::Unfinished(copies::beside(&file, end))));
         permanence_os::files::sync(folder_of(&file))?;
         Ok(aside)

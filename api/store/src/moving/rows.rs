@@ -59,7 +59,7 @@ pub(super) fn insert(target: &mut Migrating, table: &Table, batch: &str) -> Resu
     Ok(())
 }
 
-/// `longest` is the size of the longest row that is expected.
+/// Computes the digest of a table in PostgreSQL. `longest` is the size of the longest row that is expected.
 pub(super) fn read_back(
     target: &mut Migrating,
     table: &Table,
@@ -68,7 +68,7 @@ pub(super) fn read_back(
     let values = expressions(table, |it| it.from_postgres);
     let query = format!("SELECT json_build_array({values})::text AS json FROM \"{}\"", table.name);
     target.batch_execute(&format!("DECLARE copied NO SCROLL CURSOR FOR {query}"))?;
-    // If no row is expected, one is enough to differ.
+    // If the table should be empty, fetching one row is enough to show a difference.
     let fetch = format!(
         "FETCH {} FROM copied",
         (4 * BATCH).checked_div(longest).unwrap_or(0).clamp(1, 5_000)

@@ -9,14 +9,15 @@ use super::MoveError;
 use crate::migrations::Migrating;
 use crate::sqlite::SqliteConn;
 
-/// Each database has its own versions and statistics. `audit_read_cases` stands for an index that PostgreSQL keeps by itself.
+/// The tables that are not copied. Each database has its own migrations and recovery state, and `audit_read_cases` is SQLite's
+/// substitute for an index.
 const NOT_COPIED: [&str; 3] = ["__diesel_schema_migrations", "__continuity", "audit_read_cases"];
 
 const OF_SQLITE: &str = "SELECT it.name AS \"table\", own.name AS name, own.type AS kind \
     FROM sqlite_schema AS it, pragma_table_xinfo(it.name) AS own WHERE it.type = 'table' AND it.name NOT LIKE 'sqlite%'";
 const OF_POSTGRES: &str = "SELECT table_name::text AS \"table\", column_name::text AS name, udt_name::text AS kind \
     FROM information_schema.columns WHERE table_schema = current_schema() ORDER BY table_name, ordinal_position";
-/// Each row has a table, and under `name` one to which it refers.
+/// The foreign keys in PostgreSQL: each row has a table, and under `name` a table to which it refers.
 const PARENTS: &str = "SELECT own.relname::text AS \"table\", parent.relname::text AS name, '' AS kind FROM pg_constraint \
     JOIN pg_class AS own ON own.oid = conrelid JOIN pg_class AS parent ON parent.oid = confrelid \
     WHERE connamespace = current_schema()::regnamespace AND conrelid <> confrelid";
@@ -28,11 +29,11 @@ pub(super) struct Table {
 
 /// A type of column. In the expressions, `@` stands for the value.
 pub(super) struct Kind {
-    /// Its name in PostgreSQL, and in SQLite.
+    /// The name of the type in PostgreSQL, and in SQLite.
     names: (&'static str, &'static str),
     /// From SQLite to JSON.
     pub from_sqlite: &'static str,
-    /// From the text of that to PostgreSQL.
+    /// From that JSON value, as text, to PostgreSQL.
     pub to_postgres: &'static str,
     /// From PostgreSQL to the same JSON.
     pub from_postgres: &'static str,
@@ -40,31 +41,37 @@ pub(super) struct Kind {
 
 const HEX: &str = "iif(@ IS NULL, NULL, lower(hex(@)))";
 
-const fn kind(names: (&'static str, &'static str), steps: [&'static str; 3]) -> Kind {
+const fn kind(
+    in_postgres: &'static str,
+    in_sqlite: &'static str,
+    steps: [&'static str; 3],
+) -> Kind {
     let [from_sqlite, to_postgres, from_postgres] = steps;
-    Kind { names, from_sqlite, to_postgres, from_postgres }
+    Kind { names: (in_postgres, in_sqlite), from_sqlite, to_postgres, from_postgres }
 }
 
 static KINDS: [Kind; 10] = [
-    kind(("text", "TEXT"), ["@", "@", "@"]),
-    kind(("date", "TEXT"), ["@", "@::date", "to_char(@::timestamp, 'YYYY-MM-DD')"]),
-    kind(("jsonb", "TEXT"), ["@", "@::jsonb", "@::text"]),
-    kind(("int4", "INTEGER"), ["@", "@::int4", "@"]),
-    kind(("int8", "INTEGER"), ["@", "@::int8", "@"]),
-    kind(("bool", "INTEGER"), ["@", "@::bool", "@::int4"]),
-    // Microseconds, which a floating-point number could not hold.
+    kind("text", "TEXT", ["@", "@", "@"]),
+    kind("date", "TEXT", ["@", "@::date", "to_char(@::timestamp, 'YYYY-MM-DD')"]),
+    kind("jsonb", "TEXT", ["@", "@::jsonb", "@::text"]),
+    kind("int4", "INTEGER", ["@", "@::int4", "@"]),
+    kind("int8", "INTEGER", ["@", "@::int8", "@"]),
+    kind("bool", "INTEGER", ["@", "@::bool", "@::int4"]),
+    // A timestamp is passed as whole microseconds, which a floating-point number could not hold exactly.
     kind(
-        ("timestamptz", "INTEGER"),
+        "timestamptz",
+        "INTEGER",
         [
             "@",
             "to_timestamp(@::int8 / 1000000) + @::int8 % 1000000 * interval '1 microsecond'",
             "extract(epoch FROM date_trunc('second', @))::int8 * 1000000 + extract(microseconds FROM @)::int8 % 1000000",
         ],
     ),
-    kind(("uuid", "BLOB"), [HEX, "@::uuid", "replace(@::text, '-', '')"]),
-    kind(("bytea", "BLOB"), [HEX, "decode(@, 'hex')", "encode(@, 'hex')"]),
+    kind("uuid", "BLOB", [HEX, "@::uuid", "replace(@::text, '-', '')"]),
+    kind("bytea", "BLOB", [HEX, "decode(@, 'hex')", "encode(@, 'hex')"]),
     kind(
-        ("_uuid", "BLOB"),
+        "_uuid",
+        "BLOB",
         [
             HEX,
             "ARRAY(SELECT id[1]::uuid FROM regexp_matches(@, '.{32}', 'g') AS id)",
@@ -90,14 +97,14 @@ struct Count {
 }
 
 impl Kind {
-    /// PostgreSQL keeps such a value, but not its text.
+    /// Whether the column is JSON, of which PostgreSQL keeps the value but not the exact text.
     pub(super) fn is_document(&self) -> bool {
         self.names.0 == "jsonb"
     }
 }
 
 impl Table {
-    /// Its rows in SQLite, which keeps the removed pieces of files as empty rows.
+    /// The SQL for this table's rows in SQLite. It leaves out the emptied rows that SQLite keeps for removed files.
     pub(super) fn in_sqlite(&self) -> String {
         match self.name.as_str() {
             "file_chunks" => "file_chunks WHERE council <> ''".to_owned(),

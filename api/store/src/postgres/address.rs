@@ -1,7 +1,9 @@
-//! The URL of a PostgreSQL server: what the driver understands, and the options for TLS, which it does not.
+//! Parses the URL of a PostgreSQL server. The driver reads most of it; the TLS options, which the driver does not support, are
+//! read here.
 
 use std::path::PathBuf;
 
+use percent_encoding::percent_decode_str;
 use tokio_postgres::Config;
 use tokio_postgres::config::Host;
 
@@ -72,7 +74,7 @@ impl Address {
             return Err(invalid("it has more than one `@`: write `%40` for one in a password"));
         }
         if config.get_hosts().is_empty() {
-            // The driver takes the name for TLS from here.
+            // The driver needs a host name for TLS, so an address that is given as `hostaddr` also becomes the host.
             for address in config.get_hostaddrs().to_vec() {
                 config.host(address.to_string());
             }
@@ -85,7 +87,7 @@ impl Address {
         let mode = match (mode, &roots) {
             (Some(mode), _) => mode,
             (None, Some(Roots::System)) => TlsMode::VerifyFull,
-            // Encryption protects nothing here and costs time, so it is used only if the server insists.
+            // On the same machine, encryption protects nothing and costs time, so it is used only if the server insists.
             (None, _) if !is_remote => TlsMode::Allow,
             (None, _) => TlsMode::VerifyFull,
         };
@@ -116,10 +118,7 @@ fn parse_mode(value: &str) -> Result<TlsMode, StoreError> {
 }
 
 fn parse_roots(value: &str) -> Roots {
-    // A plus sign is an ordinary character in such a URL, unlike in a form.
-    let text = format!("v={}", value.replace('+', "%2B"));
-    let decoded = form_urlencoded::parse(text.as_bytes()).next();
-    match decoded.map(|(_, value)| value.into_owned()).unwrap_or_default() {
+    match percent_decode_str(value).decode_utf8_lossy().into_owned() {
         system if system == "system" => Roots::System,
         file => Roots::File(PathBuf::from(file)),
     }
@@ -133,7 +132,7 @@ fn is_remote(host: &Host) -> bool {
     matches!(host, Host::Tcp(name) if !is_local(name))
 }
 
-/// The names of the options are in the cause, their values are not.
+/// The message of a parse error. Its cause names the invalid option but not the value, so it is safe to show.
 fn explain(fault: &tokio_postgres::Error) -> String {
     std::error::Error::source(fault).map_or_else(|| fault.to_string(), ToString::to_string)
 }

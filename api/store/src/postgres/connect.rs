@@ -23,13 +23,14 @@ const CONNECT_TIMEOUT: Duration = Duration::from_secs(5);
 pub(super) const STATEMENT_TIMEOUT: Duration = Duration::from_secs(30);
 /// Maximum time to wait for a row lock before the "busy" error.
 const LOCK_TIMEOUT: Duration = Duration::from_secs(5);
-/// Both sides notice that the other has gone, although nobody closed the connection.
+/// TCP keep-alives let both sides notice that the other has gone without closing the connection.
 const KEEPALIVE_IDLE: Duration = Duration::from_secs(4);
 const KEEPALIVE_INTERVAL: Duration = Duration::from_secs(2);
 const KEEPALIVE_RETRIES: u32 = 3;
-/// Not shorter, because a busy program may leave what it received unread for a while.
+/// How long sent data may stay unacknowledged. It must not be shorter, because a busy program may leave received data unread for
+/// a while.
 const TCP_USER_TIMEOUT: Duration = Duration::from_secs(20);
-/// A server of ours that stops in the middle of a transaction must not keep its locks.
+/// Ends a transaction that this program has left open, for example because it hangs, so that its locks are released.
 const IDLE_IN_TRANSACTION_TIMEOUT: Duration = Duration::from_secs(30);
 
 pub(crate) struct Connector {
@@ -88,7 +89,7 @@ impl Connector {
     pub(crate) async fn open(&self) -> Result<PgConn, NotConnected> {
         in_time(async {
             let Session { client, closed, driver } = self.connect().await?;
-            // Not as parameters of the start, which poolers refuse or ignore.
+            // The settings are sent as statements, because connection poolers refuse or ignore them as start-up parameters.
             client.batch_execute(&settings(self.purpose)).await?;
             let inner =
                 AsyncPgConnection::try_from(client).await.map_err(|fault| NotConnected {
@@ -127,7 +128,7 @@ impl Connector {
         if let Some(second) = second.filter(|_| is_about_encryption(&fault)) {
             match self.connect_as(second).await {
                 Ok(opened) => return Ok(opened),
-                // The first reason was the encryption, and this one remains without it.
+                // The first attempt failed because of encryption, and the second for another reason, which is the one to report.
                 Err(other) if !is_about_encryption(&other) => fault = other,
                 Err(_) => {}
             }
@@ -193,8 +194,10 @@ where
     Session { client, closed, driver: driver.abort_handle() }
 }
 
-/// Every query has an index. A connection keeps its plans, so one that was made for a small table would go on reading all of it as it
-/// grows. A scan that cannot be avoided then looks so costly that PostgreSQL would compile it, which takes longer than running it.
+/// Turns off sequential scans and JIT compilation.
+///
+/// Every query has an index, but a plan that was cached while a table was small would go on scanning it as it grows. With scans
+/// turned off, an unavoidable scan looks so costly that PostgreSQL would compile it, which takes longer than running it.
 const PLANNER: [(&str, &str); 3] =
     [("enable_seqscan", "off"), ("jit", "off"), ("random_page_cost", "1.1")];
 

@@ -1,4 +1,4 @@
-//! One connection, and what is known about it.
+//! A connection to PostgreSQL. It tracks whether it is still open, and whether an error has aborted its transaction.
 
 use std::sync::atomic::{AtomicBool, AtomicU32, Ordering};
 use std::sync::{Arc, Mutex, PoisonError};
@@ -61,9 +61,9 @@ impl PgConn {
         self.inner
     }
 
-    /// Notes what the error of a statement means for its transaction, and returns the answer.
+    /// Records what the error of a statement means for its transaction, and passes the result on.
     ///
-    /// A use case may turn the error into one of its own, so its result does not tell whether it should run again.
+    /// The pool needs this to decide whether to repeat a transaction, because a use case may convert the error into another one.
     #[inline]
     pub fn noted<T>(&self, answer: QueryResult<T>) -> QueryResult<T> {
         if let Err(fault) = &answer {
@@ -87,12 +87,12 @@ impl PgConn {
         self.trouble.lock().unwrap_or_else(PoisonError::into_inner).get_or_insert(trouble);
     }
 
-    /// The first trouble since the last call.
+    /// Returns the first [`Trouble`] since the last call, and forgets it.
     pub(super) fn take_trouble(&self) -> Option<Trouble> {
         self.trouble.lock().unwrap_or_else(PoisonError::into_inner).take()
     }
 
-    /// Whether this connection has once found that no recovery has to be recorded.
+    /// Whether this connection has already checked that the database was not restored or replaced.
     pub(super) fn was_continuous(&self) -> bool {
         self.was_continuous.load(Ordering::Relaxed)
     }

@@ -13,8 +13,8 @@ use crate::audit::recovery::recovery_record_in_txn;
 use crate::conn::on;
 use crate::{Prepared, StoreError, Tx};
 
-/// A connection outlives no failover, and a restore takes longer than this. So each connection asks for its first
-/// write, and after that a busy server asks only this often.
+/// How often a connection checks again after its first write. That is enough, because no connection survives a failover, and a
+/// restore takes longer than this.
 const POLL_INTERVAL: Duration = Duration::from_millis(100);
 
 /// When a connection last found that no recovery has to be recorded.
@@ -35,7 +35,7 @@ impl Continuity {
         let is_claimed: bool = on!(tx, get_result(claim))?;
         if is_claimed {
             recovery_record_in_txn(tx).await?;
-            // The record must stay even if the write fails.
+            // The recovery is committed separately, so that it is kept even if the write fails.
             writer.batch(&format!("COMMIT; {BEGIN}")).await?;
         }
         writer.note_continuous();

@@ -29,7 +29,7 @@ use uuid::Uuid;
 use super::StoreError;
 use super::conn::{Conn, Tx};
 use super::work::{Movable, Outcome, Work};
-use crate::audit::rows::Recorded;
+use crate::audit::rows::PendingEvents;
 
 pub(crate) use connect::{Connector, Purpose};
 pub use connection::PgConn;
@@ -45,9 +45,9 @@ const LOG_TARGET: &str = "permanence_api::store::postgres";
 const BEGIN: &str = "BEGIN ISOLATION LEVEL READ COMMITTED";
 /// Maximum number of concurrent transactions.
 const MAX_WRITERS: usize = 16;
-/// Maximum time to wait until one of them has ended.
+/// Maximum time to wait until fewer than [`MAX_WRITERS`] transactions are open.
 const WRITER_TIMEOUT: Duration = Duration::from_secs(10);
-/// Maximum time to begin a transaction on an idle connection. It has nothing to wait for.
+/// Maximum time for `BEGIN` on an idle connection. It is short, because `BEGIN` waits for no lock.
 const BEGIN_TIMEOUT: Duration = Duration::from_secs(2);
 /// Shortest pauses before a transaction runs again after a conflict; each is lengthened at random, up to twice as long.
 const PAUSES: [Duration; 4] = [
@@ -105,12 +105,13 @@ impl PgPool {
         Ok(opened)
     }
 
-    /// Opens a connection, unless that has failed since this time: those who waited meanwhile do not each wait again.
+    /// Opens a connection. If another attempt has failed since `asked`, that error is returned at once, so that queued requests
+    /// do not each wait for a timeout.
     async fn open_since(&self, asked: Instant) -> Result<PgConn, StoreError> {
         if let Some(why) = self.failures.since(asked) {
             return Err(StoreError::unavailable(why));
         }
-        // Boxed, or its 10 KB would be part of every read and every transaction.
+        // The future is boxed, or its 10 KB would be part of the future of every read and every transaction.
         let opened = Box::pin(self.connector.open()).await;
         Ok(opened.inspect_err(|fault| self.failures.note(&fault.why))?)
     }
@@ -159,7 +160,7 @@ impl PgPool {
         drop(tx);
         let mut trouble = writer.take_trouble();
         if trouble.is_some() && outcome.is_ok() {
-            // PostgreSQL would answer the commit with a rollback, and without an error.
+            // The transaction is aborted. PostgreSQL would answer `COMMIT` with a rollback and no error, so fail here.
             outcome = Err(StoreError::Abandoned.into());
         }
         let end = if outcome.is_ok() { "COMMIT" } else { "ROLLBACK" };
@@ -169,7 +170,7 @@ impl PgPool {
             outcome = outcome.and(Err(uncertain(fault).into()));
             trouble = trouble.or(writer.take_trouble());
         } else if trouble == Some(Trouble::ReadOnly) {
-            // The name of the server may belong to another one now.
+            // After a failover, the host name may lead to another server, so all connections are opened again.
             self.forget();
         } else if let Some(writer) = Arc::into_inner(writer) {
             self.give_back(writer);
@@ -179,16 +180,16 @@ impl PgPool {
 
     /// Collects statistics on the tables that imports fill. A table that another process analyses is skipped.
     pub(crate) async fn collect_statistics(&self) -> Result<(), StoreError> {
-        // The function has the rights of the tables' owner.
+        // This database function runs with the rights of the tables' owner, which `ANALYZE` needs.
         const COLLECT: &str = "SELECT collect_statistics()";
         let conn = Arc::new(self.open_since(Instant::now()).await?);
         self.attended(&conn, pin!(async { Ok(conn.batch(COLLECT).await?) })).await
     }
 
-    /// Appends the audit events of a transaction, which then has the turns of their councils until it ends.
+    /// Appends the audit events of a transaction, after it has waited for its [turn](turns) at each council's chain.
     async fn append_recorded(tx: &mut Tx) -> Result<(), StoreError> {
         if let Some(turns) = &mut tx.turns {
-            for council in tx.recorded.iter().map(Recorded::council).collect::<BTreeSet<_>>() {
+            for council in tx.recorded.iter().map(PendingEvents::council).collect::<BTreeSet<_>>() {
                 turns.take(council).await?;
             }
         }
@@ -246,13 +247,13 @@ impl PgPool {
     }
 }
 
-/// Two transactions that were in each other's way must not meet again.
+/// Lengthens a pause at random, so that two transactions that conflicted do not retry at the same moment.
 fn lengthened(pause: Duration) -> Duration {
     let chance = Uuid::new_v4().as_bytes().first().copied().unwrap_or_default();
     pause + pause * u32::from(chance) / 256
 }
 
-/// An error while committing: without an answer nobody knows whether the changes are stored.
+/// The error for a commit that got no answer, so that it is unknown whether the changes are stored.
 fn uncertain(fault: StoreError) -> StoreError {
     match fault {
         StoreError::Unavailable(why) => StoreError::Unavailable(format!(

@@ -12,10 +12,10 @@ use super::PgConn;
 const SLOW: usize = 4;
 
 #[derive(Default)]
-pub(super) struct Readers(Mutex<HashMap<ThreadId, Reader>>);
+pub(super) struct Readers(Mutex<HashMap<ThreadId, ThreadConnection>>);
 
 #[derive(Default)]
-struct Reader {
+struct ThreadConnection {
     current: Option<Arc<PgConn>>,
     /// Held while a connection is opened, so that a thread opens only one.
     opening: Arc<AsyncMutex<()>>,
@@ -39,7 +39,8 @@ impl Readers {
         self.of_this_thread(|reader| reader.current = Some(opened));
     }
 
-    /// Leaves a connection to the reads that wait for it, so that a slow one does not delay the next.
+    /// Stops using a connection that has a slow read for new reads, so that they are not delayed. The reads already on it
+    /// continue.
     pub(super) fn set_aside(&self, slow: &Arc<PgConn>) {
         self.of_this_thread(|reader| {
             reader.slow.retain(|other| other.strong_count() > 0);
@@ -57,7 +58,7 @@ impl Readers {
         readers.values_mut().for_each(|reader| reader.current = None);
     }
 
-    fn of_this_thread<T>(&self, change: impl FnOnce(&mut Reader) -> T) -> T {
+    fn of_this_thread<T>(&self, change: impl FnOnce(&mut ThreadConnection) -> T) -> T {
         let mut readers = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         change(readers.entry(thread::current().id()).or_default())
     }

@@ -1,6 +1,7 @@
-//! Passes queries to diesel-async without their types.
+//! Passes queries to diesel-async with their types erased.
 //!
-//! Its code is then compiled once and not for each query, and a text that never changes is written only once.
+//! The code of diesel-async is then compiled once instead of once for each query, and an SQL text that never changes is built
+//! only once.
 
 use std::any::TypeId;
 use std::collections::HashMap;
@@ -16,7 +17,7 @@ use diesel_async::{AsyncConnectionCore, AsyncPgConnection, SimpleAsyncConnection
 type Loading<'a> = <&'a AsyncPgConnection as AsyncConnectionCore>::LoadFuture<'a, 'a>;
 type Executing<'a> = <&'a AsyncPgConnection as AsyncConnectionCore>::ExecuteFuture<'a, 'a>;
 
-/// The text of each type of query that has only one.
+/// The cached SQL text of each query type whose text never changes.
 pub(super) type TextsByType = Mutex<HashMap<TypeId, String>>;
 
 /// A connection for the methods of [`diesel_async::RunQueryDsl`].
@@ -71,14 +72,14 @@ struct AnyQuery<'a> {
     query: &'a dyn QueryFragment<Pg>,
     /// Whether a connection keeps the prepared statement.
     is_kept: bool,
-    /// Diesel gives an id to a type of query whose statements, if they are kept, all have the same text.
+    /// Diesel's id of the query type. It has one only if all its cached statements have the same SQL text.
     id: Option<TypeId>,
     texts: &'a TextsByType,
 }
 
 impl<'a> AnyQuery<'a> {
     fn new(query: &'a dyn QueryFragment<Pg>, id: Option<TypeId>, texts: &'a TextsByType) -> Self {
-        // A query that fails here also fails when its text is written.
+        // An error is ignored here, because it occurs again when the query's text is built.
         let is_kept = query.is_safe_to_cache_prepared(&Pg).unwrap_or_default();
         Self { query, is_kept, id: id.filter(|_| is_kept), texts }
     }
@@ -106,7 +107,7 @@ impl QueryFragment<Pg> for AnyQuery<'_> {
     }
 }
 
-/// Cached by its text.
+/// The query has no static id, so diesel caches its prepared statement by the SQL text.
 impl QueryId for AnyQuery<'_> {
     type QueryId = ();
     const HAS_STATIC_QUERY_ID: bool = false;

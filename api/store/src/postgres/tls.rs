@@ -31,7 +31,7 @@ impl Tls {
     pub(super) fn new(mode: TlsMode, roots: Option<&Roots>) -> Result<Self, StoreError> {
         let provider = Arc::new(aws_lc_rs::default_provider());
         let trusted = match mode {
-            TlsMode::VerifyCa | TlsMode::VerifyFull => Some(Trusted::load(roots)?),
+            TlsMode::VerifyCa | TlsMode::VerifyFull => Some(TrustedRoots::load(roots)?),
             _ => None,
         };
         let verifier =
@@ -42,12 +42,12 @@ impl Tls {
             .dangerous()
             .with_custom_certificate_verifier(Arc::new(verifier))
             .with_no_client_auth();
-        // Servers require this name if encryption begins without a question (`sslnegotiation=direct`).
+        // Servers require this ALPN name if TLS begins without negotiation (`sslnegotiation=direct`).
         config.alpn_protocols = vec![b"postgresql".to_vec()];
         Ok(Self { inner: MakeRustlsConnect::new(config), encrypted: Arc::default() })
     }
 
-    /// For one connection, so that its encryption can be asked for afterwards.
+    /// A copy for one connection, with its own flag of whether that connection was encrypted.
     pub(super) fn for_connection(&self) -> Self {
         Self { inner: self.inner.clone(), encrypted: Arc::default() }
     }
@@ -59,22 +59,22 @@ impl Tls {
 
 impl MakeTlsConnect<Socket> for Tls {
     type Stream = <MakeRustlsConnect as MakeTlsConnect<Socket>>::Stream;
-    type TlsConnect = Noted<<MakeRustlsConnect as MakeTlsConnect<Socket>>::TlsConnect>;
+    type TlsConnect = TrackedHandshake<<MakeRustlsConnect as MakeTlsConnect<Socket>>::TlsConnect>;
     type Error = <MakeRustlsConnect as MakeTlsConnect<Socket>>::Error;
 
     fn make_tls_connect(&mut self, host: &str) -> Result<Self::TlsConnect, Self::Error> {
         let inner = MakeTlsConnect::<Socket>::make_tls_connect(&mut self.inner, host)?;
-        Ok(Noted { inner, encrypted: Arc::clone(&self.encrypted) })
+        Ok(TrackedHandshake { inner, encrypted: Arc::clone(&self.encrypted) })
     }
 }
 
-/// A handshake that notes that it was needed.
-pub(super) struct Noted<T> {
+/// A TLS handshake that sets a flag when it begins, which shows that the connection is encrypted.
+pub(super) struct TrackedHandshake<T> {
     inner: T,
     encrypted: Arc<AtomicBool>,
 }
 
-impl<T: TlsConnect<Socket>> TlsConnect<Socket> for Noted<T> {
+impl<T: TlsConnect<Socket>> TlsConnect<Socket> for TrackedHandshake<T> {
     type Stream = T::Stream;
     type Error = T::Error;
     type Future = T::Future;
@@ -87,13 +87,13 @@ impl<T: TlsConnect<Socket>> TlsConnect<Socket> for Noted<T> {
 
 /// The authorities that may sign the certificate of the server.
 #[derive(Debug)]
-struct Trusted {
+struct TrustedRoots {
     authorities: RootCertStore,
-    /// A server may use one of these itself. That is usual for a self-signed certificate.
+    /// The trusted certificates. A server may present one of these as its own, which is usual if it is self-signed.
     certificates: Vec<CertificateDer<'static>>,
 }
 
-impl Trusted {
+impl TrustedRoots {
     fn load(roots: Option<&Roots>) -> Result<Self, StoreError> {
         let certificates = match roots {
             Some(Roots::File(file)) => CertificateDer::pem_file_iter(file)
@@ -122,7 +122,7 @@ impl Trusted {
 /// Checks the certificate of the server as far as the mode demands it. Signatures of the handshake are always checked.
 #[derive(Debug)]
 struct Verifier {
-    trusted: Option<Trusted>,
+    trusted: Option<TrustedRoots>,
     names: bool,
     provider: Arc<CryptoProvider>,
 }

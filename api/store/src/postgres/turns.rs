@@ -18,10 +18,10 @@ use crate::audit::record::AuditHead;
 /// Maximum time to wait for a turn.
 const TIMEOUT: Duration = Duration::from_secs(5);
 
-/// The queue of each council, and the head that the last one in it wrote.
+/// A lock for each council, which holds the head of its chain as the last transaction of this process wrote it.
 pub(crate) type Queues = Arc<Mutex<HashMap<CouncilCode, Arc<AsyncMutex<Option<AuditHead>>>>>>;
 
-/// The turns of one transaction. They end when this is dropped.
+/// The councils' locks that one transaction holds. They are released when this is dropped.
 pub(crate) struct Turns {
     queues: Queues,
     held: Vec<(CouncilCode, OwnedMutexGuard<Option<AuditHead>>)>,
@@ -32,7 +32,8 @@ impl Turns {
         Self { queues: Arc::clone(queues), held: Vec::new() }
     }
 
-    /// The head that this process wrote last, if it is the transaction's turn. The database may have another one.
+    /// The head that this process wrote last, if the transaction holds the council's lock. Another process may have moved the
+    /// head since.
     pub(crate) fn last_head(&mut self, council: &CouncilCode) -> Option<&mut Option<AuditHead>> {
         self.held.iter_mut().find(|(held, _)| held == council).map(|(_, head)| &mut **head)
     }

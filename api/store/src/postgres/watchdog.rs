@@ -29,7 +29,7 @@ const SILENCE_TIMEOUT: Duration = STATEMENT_TIMEOUT.saturating_add(Duration::fro
 
 pub(super) const SILENT: &str = "network: the server has stopped answering";
 
-/// The last time when connections failed, so that requests which waited meanwhile do not each wait again.
+/// When and why connecting last failed, so that queued requests fail at once instead of each waiting for a timeout.
 #[derive(Default)]
 pub(super) struct Failures(Mutex<Option<(Instant, String)>>);
 
@@ -49,7 +49,7 @@ impl Failures {
 impl PgPool {
     /// Waits for work on a connection as long as the server answers.
     ///
-    /// If it has stopped answering, all connections are closed, because others would only wait in vain as well.
+    /// If the server stops answering, all connections are closed, so that other requests do not wait in vain too.
     pub(super) async fn attended<T, E: From<StoreError>>(
         &self,
         conn: &Arc<PgConn>,
@@ -91,7 +91,7 @@ impl PgPool {
         }
     }
 
-    /// Whether the server answers. Those who ask at the same time share one question.
+    /// Whether the server answers. Concurrent callers share one probe.
     pub(super) async fn answers(&self) -> bool {
         let waited = Instant::now();
         let mut last = self.asked.lock().await;
@@ -101,9 +101,9 @@ impl PgPool {
         let asked = Instant::now();
         let answers = match timeout(ANSWER_TIMEOUT, self.ask()).await {
             Ok(Ok(())) => true,
-            // A refusal is an answer too.
+            // A server that refuses the connection has still answered.
             Ok(Err(refusal)) => refusal.is_answer,
-            // If this thread was busy itself, it has not looked for the answer.
+            // A timeout that fires late means that this thread was busy, so the server is not blamed.
             Err(_) => asked.elapsed() > ANSWER_TIMEOUT + MAX_TIMER_DELAY,
         };
         *last = Some((Instant::now(), answers));
@@ -122,7 +122,7 @@ impl PgPool {
                 return Ok(());
             }
             idle.abandon();
-            // The others are as old.
+            // The other idle connections are just as old, so they are closed too.
             self.forget();
         }
         self.give_back(Box::pin(self.connector.open()).await?);

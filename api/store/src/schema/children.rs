@@ -1,4 +1,4 @@
-//! Cases, and what is known about the children.
+//! The diesel schema of the tables about children: cases, care events and facts.
 
 diesel::table! {
     use diesel::sql_types::*;

@@ -1,4 +1,4 @@
-//! Sittings, bookings, decisions and what follows from them.
+//! The diesel schema of the tables about panels: sittings, bookings, decisions and what follows from them.
 
 diesel::table! {
     use diesel::sql_types::*;

@@ -1,4 +1,4 @@
-//! Requests to remove data, and orders to keep it.
+//! The diesel schema of the tables about retention: redactions, holds and the destruction log.
 
 diesel::table! {
     use diesel::sql_types::*;

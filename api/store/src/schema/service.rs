@@ -1,4 +1,4 @@
-//! Imports, jobs, the audit trail and the keys of requests.
+//! The diesel schema of the server's own tables: imports, jobs, the audit log and idempotency keys.
 
 diesel::table! {
     use diesel::sql_types::*;

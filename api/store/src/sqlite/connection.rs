@@ -1,4 +1,4 @@
-//! One connection to an SQLite file, and what its statements have shown about the file.
+//! A connection to an SQLite file. It remembers errors that show a fault of the file or its disk, so that the pool can react.
 
 use std::ops::{Deref, DerefMut};
 use std::path::Path;
@@ -26,11 +26,11 @@ pub struct SqliteConn {
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Fault {
     Damage,
-    /// It could not be opened for writing.
+    /// The file could not be opened for writing.
     Access,
-    /// Its disk has failed to read, write or sync.
+    /// The disk has failed to read, write or sync.
     Io,
-    /// Its disk is full.
+    /// The disk is full.
     Full,
 }
 
@@ -44,9 +44,9 @@ pub(crate) fn connect(path: &Path) -> Result<SqliteConn, StoreError> {
 }
 
 impl SqliteConn {
-    /// Notes what the error of a statement shows about the file, and returns the answer.
+    /// Records what the error of a statement shows about the file, and passes the result on.
     ///
-    /// A use case may turn the error into one of its own, so the pool cannot see it in the result.
+    /// The pool needs this, because a use case may convert the error into another one.
     #[inline]
     pub fn noted<T>(&mut self, answer: QueryResult<T>) -> QueryResult<T> {
         if let Err(fault) = &answer {

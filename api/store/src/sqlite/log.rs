@@ -17,7 +17,7 @@ const LOG_TARGET: &str = "permanence_api::store::sqlite::log";
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum LogState {
-    /// This process has not written yet. An earlier one may have ended just after an error.
+    /// The log is from an earlier process, which may have ended just after a disk error. This process has not written yet.
     Inherited,
     Sound,
     /// The disk has reported an error since the log began.
@@ -40,7 +40,7 @@ impl SqlitePool {
         }
     }
 
-    /// Fails unless a commit to the log would survive a power failure. The caller must have the turn to write.
+    /// Fails unless a commit to the log would survive a power failure. The caller must hold the write connection.
     pub(super) fn require_sound_log(&self) -> Result<(), StoreError> {
         let state = *self.log_state();
         if state == LogState::Sound {
@@ -52,7 +52,8 @@ impl SqlitePool {
         }
         let emptied = truncate(&mut conn);
         drop(self.usable(Conn::Sqlite(conn)));
-        // Without an error, a command need not wait for the readers of a running server, and a full disk can have room in the log.
+        // Only after a disk error must the log be emptied. Otherwise a failure is ignored: a command need not wait for a running
+        // server's readers, and the log can have room on a full disk.
         if *self.log_state() == LogState::Suspect {
             if !emptied? {
                 return Err(StoreError::busy("a read still needs the former write-ahead log"));

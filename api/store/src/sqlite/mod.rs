@@ -51,11 +51,12 @@ pub(crate) struct SqlitePool {
     writer: Arc<tokio::sync::Mutex<Option<SqliteConn>>>,
     queue: Queue,
     log: Mutex<LogState>,
-    /// A connection that stays open after a fault of the disk. The log can then end in a commit whose sync failed, which the next
-    /// write discards. But if all connections were closed, SQLite would read the log again and accept that commit.
+    /// A connection that is kept open after a disk error. The log can then end in a commit whose sync failed, which the next
+    /// write discards. If all connections were closed, SQLite would read the log again and accept that commit.
     witness: Mutex<Option<SqliteConn>>,
     last_write: Mutex<Option<Instant>>,
-    /// Whether the file is known not to be a backup whose restore has still to be recorded.
+    /// Whether it has been checked that the file is not a freshly restored backup, whose recovery would still have to be
+    /// recorded.
     is_in_use: AtomicBool,
     is_damaged: AtomicBool,
     is_rebuilding: AtomicBool,
@@ -102,11 +103,11 @@ impl SqlitePool {
         if self.is_damaged.load(Ordering::Relaxed) {
             return Err(StoreError::unavailable(DAMAGED));
         }
-        // Reads go on meanwhile, and writes only wait.
+        // During a rebuild the database counts as healthy: reads go on, and writes only wait.
         if self.is_rebuilding.load(Ordering::Relaxed) {
             return Ok(());
         }
-        // After a write has filled the disk, the log can still have room for the one page below.
+        // After a disk error the free space is checked too, because the small test write below could still fit into the log.
         if self.witness.lock().unwrap_or_else(PoisonError::into_inner).is_some() {
             require_room(&self.path, 0)?;
         }
@@ -136,7 +137,7 @@ impl SqlitePool {
         })
     }
 
-    /// The connection after some work, unless it must be replaced.
+    /// Returns the connection for reuse; `None` if an error means that it must be replaced.
     fn usable(&self, conn: Conn) -> Option<SqliteConn> {
         let Conn::Sqlite(mut conn) = conn else { return None };
         match conn.fault().map(|(fault, _)| *fault) {
@@ -146,7 +147,8 @@ impl SqlitePool {
                 if fault == Fault::Io {
                     self.distrust_log();
                 }
-                // It must hold no lock. This fails if SQLite has already ended the transaction.
+                // The connection must hold no lock. An error is ignored, because it only means that SQLite has already ended the
+                // transaction.
                 drop(conn.batch_execute("ROLLBACK"));
                 self.witness.lock().unwrap_or_else(PoisonError::into_inner).get_or_insert(conn);
             }

@@ -29,9 +29,10 @@ impl SqlitePool {
         let work = tokio::task::spawn_blocking(move || {
             let mut conn = pool.connect()?;
             let size = rebuild::size(&mut conn, rebuild_up_to)?;
-            // The writers of this process wait here, where they have no time limit.
+            // This lock makes the writers of this process wait without a time limit, instead of failing with SQLite's busy
+            // timeout.
             let _alone = pool.writer.blocking_lock();
-            // If the log has no commit, it can be emptied after a failure even on a full disk.
+            // The log is emptied first, so that it can be emptied again after a failed rebuild even on a full disk.
             if !log::truncate(&mut conn)? || size > rebuild_up_to {
                 return Ok(false);
             }
@@ -57,7 +58,8 @@ impl SqlitePool {
         self.require_room_to_rebuild(rebuild::size(&mut *self.connect()?, u64::MAX)?)
     }
 
-    /// For the log and the temporary copy, which is usually on the same disk. Their pages can be less full than the old ones.
+    /// Checks that the disk has room for the log and for the temporary copy, which is usually on the same disk. Both can be
+    /// larger than the tables, because their pages can be less full.
     fn require_room_to_rebuild(&self, size: u64) -> Result<(), StoreError> {
         require_room(&self.path, size * 5 / 2)
     }
@@ -67,7 +69,7 @@ impl SqlitePool {
         let pool = Arc::clone(self);
         let work = tokio::task::spawn_blocking(move || {
             let mut conn = pool.connect()?;
-            // This does most of the work while writers go on.
+            // A passive checkpoint does most of the work without blocking writers.
             conn.batch_execute("PRAGMA busy_timeout = 100; PRAGMA wal_checkpoint(PASSIVE)")?;
             let _alone = pool.writer.blocking_lock();
             log::truncate(&mut conn)

@@ -1,6 +1,7 @@
-//! Writes the tables of records anew, so that no page keeps a copy of a deleted row.
+//! Rebuilds the SQLite tables of records after a redaction, so that no page keeps a copy of a deleted row.
 //!
-//! `VACUUM` would copy all papers too, and a second file for papers would lose atomic commits.
+//! `VACUUM` is not used, because it would also copy all uploaded papers. Keeping those in a second database file would lose
+//! atomic commits.
 
 use diesel::connection::SimpleConnection as _;
 use diesel::dsl::sql;
@@ -22,7 +23,7 @@ struct Object {
     definition: String,
 }
 
-/// The bytes that [`run`] writes. Counting reads them, so it stops above the limit.
+/// The number of bytes that [`run`] would write. Counting has to read them, so it stops once it exceeds `limit`.
 pub(super) fn size(conn: &mut SqliteConnection, limit: u64) -> QueryResult<u64> {
     let pages = match is_clean(conn)? {
         true => format!(
@@ -39,7 +40,8 @@ pub(super) fn size(conn: &mut SqliteConnection, limit: u64) -> QueryResult<u64> 
 /// Rebuilds in one transaction. Close the connection afterwards: it has a temporary copy, and checks no foreign keys.
 pub(super) fn run(conn: &mut SqliteConnection) -> QueryResult<()> {
     if !is_clean(conn)? {
-        // An earlier version has left traces in the free pages too.
+        // A file from a version that did not overwrite deleted data has traces in its free pages too, which only `VACUUM`
+        // removes.
         return conn.batch_execute(&format!("VACUUM; {CLEAN}"));
     }
     // Without foreign keys and triggers, `DELETE` overwrites whole pages, and `INSERT` copies each index in its order.

@@ -23,40 +23,41 @@ use crate::work::{Movable, Outcome};
 
 const LOG_TARGET: &str = "permanence_api::store::sqlite::writer";
 
-/// Marks a file as a copy. The mark is in the file's header, so that a backup of any format can have it.
+/// Marks a file as a backup, so that the first write after a restore records a recovery. The mark is in the file's header, which
+/// every schema version has.
 pub(crate) const RESTORED: &str = "PRAGMA user_version = 2";
-/// Removes that mark.
+/// Removes the mark that [`RESTORED`] sets.
 pub(super) const IN_USE: &str = "PRAGMA user_version = 1";
-/// Finds it.
+/// Tests for the mark that [`RESTORED`] sets.
 const IS_RESTORED: &str = "(SELECT user_version = 2 FROM pragma_user_version)";
 
 const MAX_TOGETHER: usize = 32;
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Size {
-    /// Short enough that others can wait for it in the same transaction.
+    /// A write that is short enough to share a transaction with others.
     Small,
-    /// It gets a transaction of its own.
+    /// A write that gets its own transaction.
     Large,
 }
 
 /// The writes that wait for the connection, oldest first.
 #[derive(Default)]
-pub(super) struct Queue(Mutex<VecDeque<Waiting>>);
+pub(super) struct Queue(Mutex<VecDeque<PendingWrite>>);
 
-struct Waiting {
+struct PendingWrite {
     work: Movable<Tx>,
     size: Size,
     caller: oneshot::Sender<Outcome>,
 }
 
 impl Queue {
-    fn push(&self, write: Waiting) {
+    fn push(&self, write: PendingWrite) {
         self.0.lock().unwrap_or_else(PoisonError::into_inner).push_back(write);
     }
 
-    /// The oldest write whose caller still waits, if it fits.
-    fn next(&self, fits: impl FnOnce(Size) -> bool) -> Option<Waiting> {
+    /// Takes the oldest write whose caller still waits, if `fits` accepts its size.
+    fn next(&self, fits: impl FnOnce(Size) -> bool) -> Option<PendingWrite> {
         let mut queue = self.0.lock().unwrap_or_else(PoisonError::into_inner);
         while queue.front().is_some_and(|write| write.caller.is_closed()) {
             queue.pop_front();
@@ -71,11 +72,11 @@ impl SqlitePool {
     /// A write that has begun runs to its end even if the caller is cancelled.
     pub(crate) async fn write(self: &Arc<Self>, work: Movable<Tx>, size: Size) -> Outcome {
         let (caller, mut answer) = oneshot::channel();
-        self.queue.push(Waiting { work, size, caller });
+        self.queue.push(PendingWrite { work, size, caller });
         loop {
             let mut writer = tokio::select! {
                 biased;
-                // A panic drops the connection with its open transaction, and all answers of that transaction.
+                // If the writer panics, its transaction is rolled back and the channels of all its callers are closed.
                 outcome = &mut answer => return outcome.unwrap_or_else(|_| Err(StoreError::Abandoned.into())),
                 writer = Arc::clone(&self.writer).lock_owned() => writer,
             };
@@ -86,7 +87,7 @@ impl SqlitePool {
 
     /// Runs the oldest writes in one transaction, and answers their callers.
     async fn write_waiting(&self, writer: &mut Option<SqliteConn>) {
-        let Some(Waiting { work, size, caller }) = self.queue.next(|_| true) else { return };
+        let Some(PendingWrite { work, size, caller }) = self.queue.next(|_| true) else { return };
         // Until this transaction has succeeded, the file may be one that cannot be written.
         self.set_last_write(None);
         let mut tx = match self.begin(writer).await {
@@ -113,14 +114,14 @@ impl SqlitePool {
         *writer = self.usable(tx.conn).filter(|_| ended.is_ok());
         self.set_last_write(ended.is_ok().then(Instant::now));
         for (caller, outcome) in done {
-            // A refusal may rest on an earlier write of this transaction, so it counts only after the commit as well.
+            // Even an error is sent only after the commit, because it may depend on an earlier write in the same transaction.
             answer(caller, ended.clone().map_err(Into::into).and(outcome));
         }
     }
 
     /// Starts a transaction. The first one in a restored file records the restore.
     async fn begin(&self, writer: &mut Option<SqliteConn>) -> Result<Tx, StoreError> {
-        // After a removal SQLite would continue with a file that nobody can open again.
+        // If the file has been removed or replaced, SQLite would go on writing to a file that no one can open again.
         if permanence_os::files::id_at(&self.path)? != self.file {
             return Err(StoreError::unavailable(
                 "the database file was replaced while the server was running; stop the server first",
@@ -175,7 +176,7 @@ async fn run(work: Movable<Tx>, tx: &mut Tx) -> Outcome {
         Ok(done) => tx.finish().await.map(|()| done).map_err(Into::into),
         failed => failed,
     };
-    // The next write may share the transaction.
+    // These are reset, because the next write may share the transaction.
     (tx.recorded, tx.key) = (Vec::new(), None);
     outcome
 }
