@@ -3,6 +3,7 @@
 
 use itertools::Itertools as _;
 use permanence_core::calendar::Period;
+use permanence_core::care::Timeline;
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
 use permanence_core::rulebook::Policy;
@@ -15,15 +16,15 @@ use permanence_service::codes::label;
 use permanence_store::ids::CaseId;
 use serde_json::Value;
 
+use super::arrangements::homes;
 use super::figures::{Figure, Group};
-use super::records::{Records, placements};
+use super::records::Records;
 
 pub const ACTIVITY: &str = "panel_activity";
 
 pub const TITLE: &str = "Activity of the panels";
 
-#[must_use]
-pub fn groups(policy: &Policy, records: &Records, period: Period) -> Vec<Group> {
+pub(super) fn groups(policy: &Policy, records: &Records, in_care: ChildrenInCare) -> Vec<Group> {
     let by_outcome = counted(policy, "outcome", of_panels(records).map(outcome));
     let by_request = counted(policy, "request", of_panels(records).map(request));
     let mut groups = vec![
@@ -33,7 +34,7 @@ pub fn groups(policy: &Policy, records: &Records, period: Period) -> Vec<Group> 
         Group::new("Decisions by type of request", by_request),
         urgent(records),
         tasks(records),
-        children(records, period),
+        in_care.group(),
     ];
     let past = records.decisions.iter().filter(|decision| is_history(decision));
     let past = counted(policy, "history", past.map(outcome));
@@ -129,24 +130,37 @@ fn tasks(records: &Records) -> Group {
     Group::new("Actions due in the period", figures)
 }
 
-fn children(records: &Records, period: Period) -> Group {
-    let (mut began, mut at_end, mut moved) = (Vec::new(), Vec::new(), Vec::new());
-    for child in &records.children {
-        let all = placements(child, period.to);
-        if all.iter().any(|one| one.is_first && period.contains(one.started_on)) {
-            began.push(child.case.id);
+/// The children who came into care or moved in the period, and those who were looked after on its last day.
+#[derive(Default)]
+pub(super) struct ChildrenInCare {
+    began: Vec<CaseId>,
+    moved: Vec<CaseId>,
+    at_end: Vec<CaseId>,
+}
+
+impl ChildrenInCare {
+    /// Adds a child by their timeline up to the end of the period.
+    pub(super) fn add(&mut self, id: CaseId, timeline: &Timeline, period: Period) {
+        let (mut began, mut moved) = (false, false);
+        for time in timeline.times_in_care() {
+            for home in time.placements.iter().filter(|home| period.contains(home.started_on)) {
+                let is_first = home.started_on == time.started_on && !time.may_be_earlier;
+                began |= is_first;
+                moved |= !is_first;
+            }
         }
-        if all.last().is_some_and(|last| last.ended_on.is_none()) {
-            at_end.push(child.case.id);
-        }
-        if all.iter().any(|one| !one.is_first && period.contains(one.started_on)) {
-            moved.push(child.case.id);
-        }
+        let at_end = homes(timeline).next_back().is_some_and(|last| last.ended_on.is_none());
+        self.began.extend(began.then_some(id));
+        self.moved.extend(moved.then_some(id));
+        self.at_end.extend(at_end.then_some(id));
     }
-    let figures = vec![
-        Figure::of_children("children_began", "Became looked after", began),
-        Figure::of_children("children_moved", "Moved to another placement", moved),
-        Figure::of_children("children_at_end", "Looked after on the last day", at_end),
-    ];
-    Group::new("Children", figures)
+
+    fn group(self) -> Group {
+        let figures = vec![
+            Figure::of_children("children_began", "Became looked after", self.began),
+            Figure::of_children("children_moved", "Moved to another placement", self.moved),
+            Figure::of_children("children_at_end", "Looked after on the last day", self.at_end),
+        ];
+        Group::new("Children", figures)
+    }
 }

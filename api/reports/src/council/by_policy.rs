@@ -3,122 +3,176 @@
 //! The rules run once on all children together, and once on each child alone.
 //! The single runs show which children a figure includes, and give the counts within one child's history, such as moves.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::HashMap;
+use std::mem::take;
 
 use chrono::{Months, NaiveDate};
 use permanence_cases::facts::child::Child;
 use permanence_cases::facts::sheet::Sheet;
 use permanence_core::calendar::Period;
 use permanence_core::care::Home;
-use permanence_core::code::{camel, snake};
-use permanence_core::contract::code::is_median;
+use permanence_core::code::camel;
 use permanence_core::contract::fact;
 use permanence_core::facts::FactValue;
 use permanence_core::rulebook::{Policy, Report};
 use permanence_core::{Answer, Capability, ClauseId, Facts, Finding};
 use permanence_panel::duties::done::duty_facts;
-use permanence_service::codes::label;
+use permanence_service::calendar::Calendar;
 use permanence_service::fact_sheet::FactSheet;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
 use serde_json::{Map, Value, json};
+use tokio::runtime::Handle;
 
 use super::arrangements::{decisions, homes, is_long_term, permanence_decision};
-use super::figures::{Figure, Group};
-use super::reasons::reason;
-use super::records::Records;
+use super::figures::Group;
+use super::reasons::{self, reason};
+use super::records::{ExceptionReports, exception_reports};
+use super::results::{SingleResults, figures, leaves, titled};
 
-/// Number of children in one question to the plugin.
-const BATCH_SIZE: usize = 200;
-
-/// A value in the results of a rule.
-#[derive(Debug, Clone, PartialEq, Eq)]
-enum Leaf {
-    Number(u64),
-    Texts(Vec<String>),
-    Children(Vec<CaseId>),
+/// The results about the children who were added so far, and their facts for the question about all children.
+#[derive(Default)]
+pub(super) struct PolicyResults {
+    /// Why children have no permanence decision, if the clauses ask for that.
+    pub reasons: Option<HashMap<CaseId, String>>,
+    exception_reports: ExceptionReports,
+    by_reference: HashMap<String, CaseId>,
+    rows: Vec<Value>,
+    admissions: Vec<Value>,
+    decisions: Vec<FactValue>,
+    clauses: Vec<(ClauseId, SingleResults)>,
 }
 
-/// Calculates the figures of some clauses. Also returns the findings of these clauses.
-pub async fn groups(
-    context: &CouncilContext,
-    policy: &Policy,
-    report: Option<&Report>,
-    clauses: &[ClauseId],
-    records: &Records,
-    forms: &[NaiveDate],
-    period: Period,
-) -> Result<(Vec<Group>, Vec<Finding>), ServiceError> {
-    let by_reference: HashMap<&str, CaseId> =
-        records.children.iter().map(|it| (it.case.reference.as_str(), it.case.id)).collect();
-    let (mut rows, mut admitted) = (Vec::new(), Vec::new());
-    let mut decided: Vec<FactValue> = Vec::new();
-    let mut questions: Vec<(CaseId, Facts)> = Vec::with_capacity(records.children.len());
-    for child in &records.children {
-        let known = child.sheet(policy.dictionary(), period.to)?;
-        let facts = known.facts();
+impl PolicyResults {
+    pub(super) async fn new(
+        context: &CouncilContext,
+        policy: &Policy,
+        clauses: &[ClauseId],
+    ) -> Result<Self, ServiceError> {
+        Ok(Self {
+            reasons: reasons::are_asked_for(policy, clauses).then(HashMap::new),
+            exception_reports: exception_reports(context).await?,
+            clauses: clauses.iter().map(|id| (id.clone(), SingleResults::new())).collect(),
+            ..Self::default()
+        })
+    }
+
+    /// Adds a child to the question about all children. Returns the facts for the question about this child alone.
+    pub(super) fn add_child(
+        &mut self,
+        context: &CouncilContext,
+        known: &Sheet<'_>,
+        period: Period,
+    ) -> Result<Facts, ServiceError> {
+        let (policy, case, facts) = (context.policy(period.to)?, &known.child.case, known.facts());
         let with_settings = context.council.ask(period.to, facts.clone()).question.facts;
-        let own = ChildFacts::of(policy, records, &known, &with_settings, period);
+        let why = reason(&self.exception_reports, known);
+        let own = ChildFacts::of(policy, why.as_deref(), known, &with_settings, period);
         let mut sheet = FactSheet::from(facts);
         sheet.read(&own.alone(period), policy.dictionary());
         let facts = sheet.into_facts();
-        decided.extend(facts.list(fact::PANEL_DECISIONS).iter().cloned());
-        questions.push((child.case.id, facts));
-        rows.extend(own.row);
-        admitted.extend(own.admission);
+        self.by_reference.insert(case.reference.clone(), case.id);
+        self.decisions.extend(facts.list(fact::PANEL_DECISIONS).iter().cloned());
+        self.rows.extend(own.row);
+        self.admissions.extend(own.admission);
+        if let Some(reasons) = &mut self.reasons {
+            reasons.extend(why.map(|text| (case.id, text)));
+        }
+        Ok(facts)
     }
-    let mut whole = period_facts(period, rows, admitted);
-    whole.insert(camel(fact::REPORTS), json!(forms));
-    let mut sheet = FactSheet::default();
-    sheet.read(&whole, policy.dictionary());
-    // A rule may look at the whole week or month in which the period begins.
-    let since = period.from.checked_sub_months(Months::new(1)).unwrap_or(period.from);
-    sheet.read(&duty_facts(context, policy, since).await?, policy.dictionary());
-    sheet.set(fact::PANEL_DECISIONS, Some(FactValue::List(decided)));
-    let answer = context.ask(Capability::Reports, period.to, sheet.into_facts()).await?;
-    let mut alone: Vec<(CaseId, Answer)> = Vec::with_capacity(questions.len());
-    for some in questions.chunks(BATCH_SIZE) {
-        let asked = some.iter().map(|(_, facts)| context.council.ask(period.to, facts.clone()));
-        let answers = context.council.evaluate_batch(Capability::Reports, asked.collect()).await?;
-        alone.extend(some.iter().map(|(case, _)| *case).zip(answers));
-    }
-    let mut groups: Vec<Group> = Vec::new();
-    for clause in clauses {
-        // A rule's fixed results, such as the recipients, are not figures.
-        let stated: Vec<String> = policy
-            .rules_of(clause)
-            .flat_map(|rule| rule.states.keys())
-            .map(|it| it.camel())
-            .collect();
-        let results = |answer: &Answer| {
-            let mut results = answer.results_by_clause().remove(clause)?;
-            results.retain(|name, _| !stated.contains(name));
-            Some(leaves("", &results, &by_reference))
-        };
-        let whole = results(&answer).unwrap_or_default();
-        let of_children: Vec<(CaseId, BTreeMap<String, Leaf>)> =
-            alone.iter().filter_map(|(case, answer)| Some((*case, results(answer)?))).collect();
-        for figure in figures(policy, report, whole, &of_children) {
-            // A result with several fields becomes a group of its own.
-            let title = match (figure.code.rsplit_once('.'), report) {
-                (Some((result, _)), _) => titled(policy, report, result),
-                (None, Some(report)) => report.title.clone(),
-                (None, None) => {
-                    policy.clause(clause).map_or_else(|| clause.to_string(), |it| it.says.clone())
+
+    /// Runs the rules on each of these children alone, on the current thread, and keeps the results of the report's clauses.
+    pub(super) fn ask_about_each(
+        &mut self,
+        context: &CouncilContext,
+        children: Vec<(CaseId, Facts)>,
+        period: Period,
+    ) -> Result<(), ServiceError> {
+        let policy = context.policy(period.to)?;
+        let asked =
+            children.into_iter().map(|(id, facts)| (id, context.council.ask(period.to, facts)));
+        let (cases, asked): (Vec<_>, Vec<_>) = asked.unzip();
+        let answers = context.council.evaluate_here(Capability::Reports, &asked)?;
+        let mut answers: Vec<_> = answers.iter().map(Answer::results_by_clause).collect();
+        for (clause, single) in &mut self.clauses {
+            let fixed = fixed_results(policy, clause);
+            for (case, answer) in cases.iter().zip(&mut answers) {
+                let Some(results) = answer.get_mut(&*clause) else { continue };
+                results.retain(|name, _| !fixed.contains(name));
+                for (place, leaf) in leaves("", results) {
+                    single.entry(place).or_default().push((*case, leaf));
                 }
-            };
-            match groups.iter_mut().find(|it| it.title == title && it.clauses.contains(clause)) {
-                Some(group) => group.figures.push(figure),
-                None => groups.push(Group {
-                    title,
-                    clauses: vec![clause.clone()],
-                    figures: vec![figure],
-                }),
             }
         }
+        Ok(())
     }
-    let is_ours = |finding: &&Finding| finding.clauses.iter().any(|id| clauses.contains(id));
-    Ok((groups, answer.findings.iter().filter(is_ours).cloned().collect()))
+
+    /// Runs the rules on all children together, and returns the figures and the findings of the clauses.
+    /// `forms` has the days of the report's submitted forms.
+    pub(super) async fn groups(
+        mut self,
+        context: &CouncilContext,
+        report: Option<&Report>,
+        forms: Vec<NaiveDate>,
+        period: Period,
+    ) -> Result<(Vec<Group>, Vec<Finding>), ServiceError> {
+        let (policy, report) = (context.policy(period.to)?, report.cloned());
+        // A rule may look at the whole week or month in which the period begins.
+        let since = period.from.checked_sub_months(Months::new(1)).unwrap_or(period.from);
+        let duties = duty_facts(context, policy, since).await?;
+        let calendar = Calendar::of(context, policy, &[Capability::Reports], period.to).await?;
+        let compute = context.off_the_async_threads(move |context| {
+            let policy = context.policy(period.to)?;
+            let mut whole = period_facts(period, take(&mut self.rows), take(&mut self.admissions));
+            whole.insert(camel(fact::REPORTS), json!(forms));
+            let mut sheet = FactSheet::default();
+            sheet.read(&whole, policy.dictionary()).read(&duties, policy.dictionary());
+            sheet.set(fact::PANEL_DECISIONS, Some(FactValue::List(take(&mut self.decisions))));
+            let facts = sheet.into_facts();
+            let ask = context.ask_with(policy, &calendar, [Capability::Reports], period.to, facts);
+            let [answer] = Handle::current().block_on(ask)?;
+            let mut findings = answer.findings.clone();
+            findings.retain(|it| self.clauses.iter().any(|(id, _)| it.clauses.contains(id)));
+            Ok((self.into_groups(policy, report.as_ref(), &answer), findings))
+        });
+        compute.await
+    }
+
+    /// Makes figures from the answer about all children and the results about single children.
+    fn into_groups(self, policy: &Policy, report: Option<&Report>, answer: &Answer) -> Vec<Group> {
+        let (mut groups, by_clause) = (Vec::<Group>::new(), answer.results_by_clause());
+        for (clause, single) in &self.clauses {
+            let fixed = fixed_results(policy, clause);
+            let mut results = by_clause.get(clause).cloned().unwrap_or_default();
+            results.retain(|name, _| !fixed.contains(name));
+            let whole = leaves("", &results);
+            for figure in figures(policy, report, whole, single, &self.by_reference) {
+                // A result with several fields becomes a group of its own.
+                let title = match (figure.code.rsplit_once('.'), report) {
+                    (Some((result, _)), _) => titled(policy, report, result),
+                    (None, Some(report)) => report.title.clone(),
+                    (None, None) => policy
+                        .clause(clause)
+                        .map_or_else(|| clause.to_string(), |it| it.says.clone()),
+                };
+                match groups.iter_mut().find(|it| it.title == title && it.clauses.contains(clause))
+                {
+                    Some(group) => group.figures.push(figure),
+                    None => groups.push(Group {
+                        title,
+                        clauses: vec![clause.clone()],
+                        figures: vec![figure],
+                    }),
+                }
+            }
+        }
+        groups
+    }
+}
+
+/// The names of the fixed results of a clause's rules, such as the recipients. They are not figures.
+fn fixed_results(policy: &Policy, clause: &ClauseId) -> Vec<String> {
+    policy.rules_of(clause).flat_map(|rule| rule.states.keys()).map(|name| name.camel()).collect()
 }
 
 /// The facts that the questions about all children and about one child share.
@@ -143,7 +197,7 @@ struct ChildFacts {
 impl ChildFacts {
     fn of(
         policy: &Policy,
-        records: &Records,
+        reason: Option<&str>,
         sheet: &Sheet<'_>,
         facts: &Facts,
         period: Period,
@@ -158,7 +212,7 @@ impl ChildFacts {
             row.insert(camel(fact::IN_LONG_TERM_CARE), long_term.into());
             let decided = permanence_decision(policy, sheet, facts, current);
             row.insert(camel(fact::PERMANENCE_DECISION), decided);
-            row.extend(reason(records, sheet).map(|it| (camel(fact::REASON), json!(it))));
+            row.extend(reason.map(|it| (camel(fact::REASON), json!(it))));
             Value::Object(row)
         });
         let mut times = sheet.timeline.times_in_care().iter();
@@ -187,108 +241,4 @@ impl ChildFacts {
         }
         facts
     }
-}
-
-/// Flattens the numbers and lists in a clause's results, keyed by their dotted path.
-fn leaves(
-    prefix: &str,
-    results: &Map<String, Value>,
-    by_reference: &HashMap<&str, CaseId>,
-) -> BTreeMap<String, Leaf> {
-    let mut found = BTreeMap::new();
-    for (name, value) in results {
-        let place = format!("{prefix}{name}");
-        match value {
-            Value::Number(number) => {
-                found.extend(number.as_u64().map(|number| (place, Leaf::Number(number))));
-            }
-            Value::Object(all) => found.extend(leaves(&format!("{place}."), all, by_reference)),
-            Value::Array(entries) => {
-                let named = |entry: &Value| {
-                    entry.get(fact::CHILD).unwrap_or(entry).as_str().map(str::to_owned)
-                };
-                let Some(texts) = entries.iter().map(named).collect::<Option<Vec<String>>>() else {
-                    continue;
-                };
-                let cases = texts.iter().map(|text| by_reference.get(text.as_str()).copied());
-                let leaf = match cases.collect::<Option<Vec<CaseId>>>() {
-                    Some(cases) if !cases.is_empty() => Leaf::Children(cases),
-                    _ => Leaf::Texts(texts),
-                };
-                found.insert(place, leaf);
-            }
-            Value::Null | Value::Bool(_) | Value::String(_) => {}
-        }
-    }
-    found
-}
-
-fn figures(
-    policy: &Policy,
-    report: Option<&Report>,
-    mut whole: BTreeMap<String, Leaf>,
-    alone: &[(CaseId, BTreeMap<String, Leaf>)],
-) -> Vec<Figure> {
-    let behind = |place: &str| {
-        let counts = |leaves: &BTreeMap<String, Leaf>| match leaves.get(place) {
-            Some(Leaf::Number(count)) => *count > 0,
-            Some(Leaf::Children(_)) => true,
-            _ => false,
-        };
-        alone.iter().filter(|(_, leaves)| counts(leaves)).map(|(case, _)| *case).collect::<Vec<_>>()
-    };
-    // Figures that appear only in the answers about single children are added up here.
-    let mut within: BTreeMap<&String, Vec<u64>> = BTreeMap::new();
-    for (place, leaf) in alone.iter().flat_map(|(_, leaves)| leaves) {
-        if let (Leaf::Number(count), false) = (leaf, whole.contains_key(place)) {
-            within.entry(place).or_default().push(*count);
-        }
-    }
-    let mut figures = Vec::new();
-    // A list of children that only repeats a number is not a figure of its own.
-    let numbers: Vec<Leaf> =
-        whole.values().filter(|leaf| matches!(leaf, Leaf::Number(_))).cloned().collect();
-    whole.retain(|_, leaf| match leaf {
-        Leaf::Children(cases) => !numbers.contains(&Leaf::Number(cases.len() as u64)),
-        Leaf::Texts(texts) => !texts.is_empty() || numbers.is_empty(),
-        Leaf::Number(_) => true,
-    });
-    for (place, leaf) in whole {
-        let label = titled(policy, report, &place);
-        figures.push(match leaf {
-            Leaf::Number(count) => {
-                Figure { count, ..Figure::of_children(&place, label, behind(&place)) }
-            }
-            // The list comes from the answers about single children, which had more facts and can exclude a child.
-            Leaf::Children(_) => {
-                Figure { is_list: true, ..Figure::of_children(&place, label, behind(&place)) }
-            }
-            Leaf::Texts(entries) => Figure {
-                entries: entries.clone(),
-                is_list: true,
-                ..Figure::of_others(&place, label, entries.len())
-            },
-        });
-    }
-    for (place, mut counts) in within {
-        let label = titled(policy, report, place);
-        counts.sort_unstable();
-        let (count, label) = if is_median(place) {
-            let at = |place: usize| counts.get(place).copied().unwrap_or_default();
-            let middle = at(counts.len().saturating_sub(1) / 2).midpoint(at(counts.len() / 2));
-            (middle, format!("{label} (median)"))
-        } else {
-            (counts.iter().sum(), label)
-        };
-        figures.push(Figure { count, ..Figure::of_children(place, label, behind(place)) });
-    }
-    figures
-}
-
-/// The label for the last name in a dotted path: the report's own label or indicator, or else the name in words.
-fn titled(policy: &Policy, report: Option<&Report>, place: &str) -> String {
-    let code = snake(place.rsplit('.').next().unwrap_or(place));
-    let mut named = report.iter().flat_map(|report| report.labels.iter().chain(&report.indicators));
-    let found = named.find(|(indicator, _)| **indicator == *code);
-    found.map_or_else(|| label(policy, &code), |(_, means)| means.clone())
 }

@@ -4,30 +4,32 @@
 use std::collections::{HashMap, HashSet};
 
 use chrono::{Datelike as _, NaiveDate};
-use permanence_cases::facts::sheet::Sheet;
 use permanence_core::calendar::Period;
 use permanence_core::contract::fact;
-use permanence_core::contract::record::day;
 use permanence_core::rulebook::{Policy, Report};
 use permanence_panel::due_work::{About, Extent, catch_up};
 use permanence_service::codes::label;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
 
-use super::activity::{ACTIVITY, TITLE, groups as activity};
-use super::figures::{CalculatedReport, StartOfCare};
-use super::measures::{self, MEASURES};
-use super::records::load;
+use super::activity::{self, ACTIVITY, ChildrenInCare, TITLE};
+use super::by_policy::PolicyResults;
+use super::figures::CalculatedReport;
+use super::measures::{self, Histories, MEASURES};
 use super::service::{ReportSource, definitions};
-use super::{by_policy, reasons, written};
+use super::totals::Totals;
+use super::{reasons, records, written};
 use crate::audience::Audience;
+use crate::children;
 
 /// Calculates a report by the policy in force on the last day of the period.
+/// `may_list_children` says whether the children behind the figures may be shown with their details.
 pub async fn calculate(
     context: &CouncilContext,
     audience: &Audience,
     code: &str,
     period: Period,
+    may_list_children: bool,
 ) -> Result<CalculatedReport, ServiceError> {
     let policy = context.policy(period.to)?;
     let all = definitions(&policy.rulebook);
@@ -47,16 +49,39 @@ pub async fn calculate(
         // Pending due work is done first, because it completes tasks and puts children on trackers.
         catch_up(context, About::Council, Extent::All).await?;
     }
-    let records = load(context, audience, period).await?;
-    let forms = written::forms(context, policy, code, &clauses, period).await?;
-    let (mut groups, findings) = if code == ACTIVITY {
-        (Vec::new(), Vec::new())
-    } else if code == MEASURES && defined.is_none() {
-        (measures::groups(policy, audience, &records.children, period)?, Vec::new())
-    } else {
-        let days: Vec<NaiveDate> = forms.iter().map(|(on, _)| *on).collect();
-        by_policy::groups(context, policy, report, &clauses, &records, &days, period).await?
+    let is_measures = code == MEASURES && defined.is_none();
+    let mut totals = Totals {
+        measures: is_measures.then(Histories::default),
+        activity: with_activity.then(ChildrenInCare::default),
+        looked_after_since: may_list_children.then(HashMap::new),
+        ..Totals::default()
     };
+    if code != ACTIVITY && !is_measures {
+        totals.by_policy = Some(PolicyResults::new(context, policy, &clauses).await?);
+    }
+    let add = move |context: &CouncilContext, totals: &mut Totals, batch| {
+        totals.add(context, batch, period)
+    };
+    let totals = children::fold(context, audience, totals, add).await?;
+    let forms = written::forms(context, policy, code, &clauses, period).await?;
+    let (mut groups, mut findings, mut reasons) = (Vec::new(), Vec::new(), None);
+    if let Some(histories) = totals.measures {
+        let knows_adoptions = audience.knows_adoptions();
+        let compute = context.off_the_async_threads(move |context| {
+            measures::groups(
+                &histories,
+                context.policy(period.to)?.dictionary(),
+                knows_adoptions,
+                period,
+            )
+        });
+        groups = compute.await?;
+    }
+    if let Some(mut results) = totals.by_policy {
+        reasons = results.reasons.take();
+        let days: Vec<NaiveDate> = forms.iter().map(|(on, _)| *on).collect();
+        (groups, findings) = results.groups(context, report, days, period).await?;
+    }
     let mut remarks = Vec::from_iter(audience.omission());
     if clauses
         .iter()
@@ -64,8 +89,9 @@ pub async fn calculate(
     {
         remarks.push(reasons::DEFINITION.to_owned());
     }
-    if with_activity {
-        groups.extend(activity(policy, &records, period));
+    if let Some(in_care) = totals.activity {
+        let records = records::load(context, audience, &totals.cases, period).await?;
+        groups.extend(activity::groups(policy, &records, in_care));
         if audience.team.is_some() {
             remarks.push("The sittings are those of the whole council.".to_owned());
         }
@@ -73,7 +99,7 @@ pub async fn calculate(
     let mut notes = Vec::new();
     if let Some(report) = report {
         let (figures, feedback) =
-            written::feedback(context, policy, report, &records, period).await?;
+            written::feedback(context, policy, report, &totals.cases.children, period).await?;
         groups.extend(figures);
         notes = written::of_forms(report, &forms, period);
         notes.extend(feedback);
@@ -81,15 +107,10 @@ pub async fn calculate(
     let figures = groups.iter().flat_map(|group| &group.figures);
     let behind: HashSet<CaseId> =
         figures.flat_map(|figure| figure.children.iter().flatten()).copied().collect();
-    let mut looked_after_since = HashMap::new();
-    let mut reasons = reasons::are_asked_for(policy, &clauses).then(HashMap::new);
-    for child in records.children.iter().filter(|it| behind.contains(&it.case.id)) {
-        // The figures of the panels do not depend on a child's facts, so a damaged record must not stop them.
-        let Ok(sheet) = child.sheet(policy.dictionary(), period.to) else { continue };
-        looked_after_since.extend(start_of_care(&sheet).map(|it| (child.case.id, it)));
-        if let Some(all) = &mut reasons {
-            all.extend(reasons::reason(&records, &sheet).map(|it| (child.case.id, it)));
-        }
+    let mut looked_after_since = totals.looked_after_since.unwrap_or_default();
+    looked_after_since.retain(|id, _| behind.contains(id));
+    if let Some(reasons) = &mut reasons {
+        reasons.retain(|id, _| behind.contains(id));
     }
     let recipients = report.iter().flat_map(|report| &report.recipients);
     Ok(CalculatedReport {
@@ -124,19 +145,6 @@ pub(super) fn usual_end(policy: &Policy, report: &Report, today: NaiveDate) -> O
     let is_monthly = usual_start(policy, report.code.as_str(), last) == last.with_day(1);
     let is_written = written::has_form(policy, report) || written::has_feedback(policy, report);
     (is_monthly && !is_written).then_some(last)
-}
-
-/// When the child's latest time in care began. An imported list can give an earlier day than the first episode on record.
-fn start_of_care(sheet: &Sheet<'_>) -> Option<StartOfCare> {
-    let time = sheet.timeline.times_in_care().last()?;
-    let given = sheet.value(fact::BECAME_LOOKED_AFTER_ON).and_then(day);
-    let on = given.filter(|on| *on <= sheet.as_of).unwrap_or(time.started_on);
-    let settled = sheet.settled.get(fact::BECAME_LOOKED_AFTER_ON).map(|it| &it.told);
-    let may_be_earlier = match settled.filter(|it| day(&it.value) == Some(on)) {
-        Some(told) => told.may_be_earlier,
-        None => time.may_be_earlier && on == time.started_on,
-    };
-    Some(StartOfCare { on, may_be_earlier })
 }
 
 /// The code of a report, as `listReports` returns it.

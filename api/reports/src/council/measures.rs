@@ -7,13 +7,12 @@ use permanence_cases::facts::child::Child;
 use permanence_core::calendar::Period;
 use permanence_core::care::{CareHistory, EndReason, FromAdmission, Gap, Stability, Timeliness};
 use permanence_core::contract::fact;
-use permanence_core::rulebook::Policy;
+use permanence_core::facts::Dictionary;
 use permanence_panel::sittings::page::date_text;
 use permanence_service::ServiceError;
 use permanence_store::ids::CaseId;
 
 use super::figures::{Figure, Group, MEAN, PERCENT};
-use crate::audience::Audience;
 
 pub const MEASURES: &str = "national_measures";
 
@@ -32,44 +31,73 @@ pub const INDICATORS: [(&str, &str); 6] = [
 /// The value of one measure for each child whom it is about.
 type Values<T> = Vec<(CaseId, Result<T, Gap>)>;
 
+/// The children's care histories. They are all kept, because the day for which S1 and S2 are measured depends on every child.
+#[derive(Default)]
+pub(super) struct Histories {
+    all: Vec<History>,
+    /// The children without episodes, whose facts on that day say whether they are missing from a measure.
+    without_episodes: Vec<Child>,
+}
+
+struct History {
+    id: CaseId,
+    care: CareHistory,
+    /// The last day of the source of the episodes.
+    known_to: Option<NaiveDate>,
+    matches: Vec<NaiveDate>,
+}
+
+impl Histories {
+    pub(super) fn add(
+        &mut self,
+        dictionary: &Dictionary,
+        child: Child,
+        period: Period,
+    ) -> Result<(), ServiceError> {
+        let (id, (care, known_to)) = (child.case.id, child.care_history()?);
+        let matches = matches(dictionary, &child, &care, period)?;
+        self.without_episodes.extend(care.episodes.is_empty().then_some(child));
+        self.all.push(History { id, care, known_to, matches });
+        Ok(())
+    }
+}
+
 pub(super) fn groups(
-    policy: &Policy,
-    audience: &Audience,
-    children: &[Child],
+    histories: &Histories,
+    dictionary: &Dictionary,
+    knows_adoptions: bool,
     period: Period,
 ) -> Result<Vec<Group>, ServiceError> {
-    let histories: Vec<_> = children.iter().map(Child::care_history).collect::<Result<_, _>>()?;
-    let newest = histories.iter().max_by_key(|(_, known_to)| *known_to);
+    let newest = histories.all.iter().max_by_key(|history| history.known_to);
     // An open episode does not show where a child is after the last day of the data.
-    let last = newest.and_then(|(_, known_to)| *known_to);
+    let last = newest.and_then(|history| history.known_to);
     let day = last.filter(|last| period.contains(*last)).unwrap_or(period.to);
     let (mut a10, mut a2, mut s1, mut s2) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
     let (mut a1, mut a20) = (Vec::new(), Vec::new());
-    for (child, (history, known_to)) in children.iter().zip(&histories) {
-        let id = child.case.id;
-        let matches = matches(policy, child, history, period)?;
-        if let Some(adopted) = Timeliness::of(history, period, &matches) {
+    for History { id, care, known_to, matches } in &histories.all {
+        let id = *id;
+        if let Some(adopted) = Timeliness::of(care, period, matches) {
             a10.push((id, adopted.to_moving_in));
             a2.push((id, adopted.to_match));
         }
-        if let Some(adopted) = FromAdmission::of(history, period) {
+        if let Some(adopted) = FromAdmission::of(care, period) {
             a1.push((id, adopted.to_placement));
             a20.push((id, adopted.to_order));
         }
-        if let Some(in_care) = Stability::of(history, day, *known_to) {
+        if let Some(in_care) = Stability::of(care, day, *known_to) {
             s1.push((id, in_care.has_many_placements));
             s2.extend(in_care.has_same_carer.map(|value| (id, value)));
         }
-        if history.episodes.is_empty() {
-            let facts = child.facts(policy.dictionary(), day)?;
-            if facts.date(fact::ADOPTION_ORDER_ON).is_some_and(|on| period.contains(on)) {
-                for values in [&mut a10, &mut a2, &mut a1, &mut a20] {
-                    values.push((id, Err(Gap::NoEpisodes)));
-                }
-            } else if facts.boolean(fact::LOOKED_AFTER) == Some(true) {
-                s1.push((id, Err(Gap::NoEpisodes)));
-                s2.push((id, Err(Gap::NoEpisodes)));
+    }
+    for child in &histories.without_episodes {
+        let (id, facts) = (child.case.id, child.facts(dictionary, day)?);
+        if facts.date(fact::ADOPTION_ORDER_ON).is_some_and(|on| period.contains(on)) {
+            for values in [&mut a10, &mut a2, &mut a1, &mut a20] {
+                values.push((id, Err(Gap::NoEpisodes)));
             }
+        } else if facts.boolean(fact::LOOKED_AFTER) == Some(true) {
+            s1.push((id, Err(Gap::NoEpisodes)));
+            s2.push((id, Err(Gap::NoEpisodes)));
         }
     }
     let on = match date_text(day) {
@@ -80,7 +108,7 @@ pub(super) fn groups(
     let s2_title =
         format!("S2: children under 16 who had been in care for two and a half years on {on}");
     let mean = |code: &str, span: &str, values: &Values<u64>| {
-        mean(code, span, audience.knows_adoptions().then_some(values))
+        mean(code, span, knows_adoptions.then_some(values))
     };
     let mut groups = vec![
         mean("a10", "from entering care to moving in", &a10),
@@ -95,15 +123,15 @@ pub(super) fn groups(
         mean("a1", "from entering care to the placement for adoption", &a1),
         mean("a20", "from entering care to the placement order", &a20),
     ];
-    let newest = newest.filter(|_| audience.knows_adoptions());
-    groups.extend(newest.and_then(|(history, _)| not_covered(history, period)));
+    let newest = newest.filter(|_| knows_adoptions);
+    groups.extend(newest.and_then(|history| not_covered(&history.care, period)));
     Ok(groups)
 }
 
 /// The days of the match with adopters, for a child who was adopted in the period.
 /// The fact is read both just before the order and at the end of the period, because sources record it at different times.
 fn matches(
-    policy: &Policy,
+    dictionary: &Dictionary,
     child: &Child,
     history: &CareHistory,
     period: Period,
@@ -112,7 +140,7 @@ fn matches(
     let adopted_on = adopted.filter_map(|it| it.ended_on).filter(|on| period.contains(*on)).max();
     let mut days = Vec::new();
     for as_of in adopted_on.into_iter().flat_map(|on| [Some(period.to), on.pred_opt()]).flatten() {
-        days.extend(child.facts(policy.dictionary(), as_of)?.date(fact::MATCHED_ON));
+        days.extend(child.facts(dictionary, as_of)?.date(fact::MATCHED_ON));
     }
     Ok(days)
 }

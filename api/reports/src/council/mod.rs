@@ -1,19 +1,21 @@
 //! The periodic reports that a policy requires: their definitions, and their figures for any past period.
 
-pub mod activity;
+mod activity;
 mod arrangements;
-pub mod by_policy;
+mod by_policy;
 pub mod calculation;
 pub mod figures;
 mod measures;
 pub(crate) mod page;
 mod reasons;
-pub mod records;
+mod records;
+mod results;
 pub mod routes;
 pub mod routes_figures;
 mod routes_period;
 pub mod service;
 pub mod store;
 mod table;
+mod totals;
 pub(crate) mod views;
 mod written;

@@ -6,7 +6,7 @@ use permanence_core::facts::Dictionary;
 use permanence_core::rulebook::Policy;
 use permanence_core::{ClauseId, FactName};
 
-use super::records::Records;
+use super::records::ExceptionReports;
 
 /// The remark that explains how a report on permanence decisions counts.
 pub(super) const DEFINITION: &str = "A permanence decision is a favourable decision of the panel whose arrangement continues, a placement order, or a placement for adoption. A foster placement that was already long-term when the council began to record its panels here counts as decided too. Every other child counts as undecided, even one who is settled with a parent or in a children's home.";
@@ -25,13 +25,13 @@ pub(super) fn fact_of(policy: &Policy, clauses: &[ClauseId]) -> Option<String> {
 
 /// The reason set on the case, or else that of the last exception report in this time in care. A report is written after its
 /// period, so a reason from a later day counts too.
-pub(super) fn reason(records: &Records, sheet: &Sheet<'_>) -> Option<String> {
+pub(super) fn reason(reports: &ExceptionReports, sheet: &Sheet<'_>) -> Option<String> {
     let said = sheet.said.iter().find(|it| it.name == fact::UNDECIDED_REASON);
     if let Some(text) = said.and_then(|it| it.value.as_str()).filter(|it| !it.trim().is_empty()) {
         return Some(text.to_owned());
     }
     let since = sheet.timeline.in_care()?.started_on;
-    let all = records.exception_reports.get(&sheet.child.case.id)?;
+    let all = reports.get(&sheet.child.case.id)?;
     let mut own = all.iter().filter(|it| it.as_of >= since);
     let found = own.clone().rfind(|it| it.as_of <= sheet.as_of).or_else(|| {
         let first = own.next()?;

@@ -1,17 +1,11 @@
-//! The records of a period from which reports are calculated.
+//! Reads the records that reports need beside the children: those of the panels in a period, and the exception reports.
 
 use std::collections::{HashMap, HashSet};
 
-use chrono::NaiveDate;
-use permanence_cases::facts::child::{Child, children_load};
-use permanence_cases::merged::duplicates;
 use permanence_core::CouncilCode;
 use permanence_core::calendar::Period;
-use permanence_core::care::CodedValue;
-use permanence_core::facts::Dictionary;
 use permanence_drift::exception_reports::record::{ExceptionReport, ReportFilter};
 use permanence_drift::exception_reports::store::exception_report_list;
-use permanence_drift::findings::store::cases_after;
 use permanence_panel::decisions::record::{Decision, DecisionFilter, DecisionPage};
 use permanence_panel::decisions::store_list::decision_list;
 use permanence_panel::sittings::record::{Sitting, SittingFilter, SittingPage};
@@ -27,52 +21,54 @@ use crate::audience::Audience;
 /// Number of records read at a time.
 const PAGE: i64 = 1_000;
 
+/// The exception reports of each case that are not withdrawn, oldest first.
+pub(super) type ExceptionReports = HashMap<CaseId, Vec<ExceptionReport>>;
+
+/// The cases that a report counts.
+#[derive(Default)]
+pub(super) struct CountedCases {
+    pub children: HashSet<CaseId>,
+    pub carers: HashSet<CaseId>,
+    /// The duplicates that were merged into these cases.
+    pub duplicates: HashSet<CaseId>,
+}
+
+/// What the panels did in a period.
 #[derive(Debug, Clone)]
-pub struct Records {
-    /// All children who are counted, also those whose case is closed.
-    pub children: Vec<Child>,
+pub(super) struct Records {
     pub sittings: Vec<Sitting>,
     pub bookings: Vec<BookedCase>,
     /// Decisions of the period that are in force.
     pub decisions: Vec<Decision>,
     pub tasks: Vec<DueTask>,
-    /// The exception reports of each case that are not withdrawn, oldest first.
-    pub exception_reports: HashMap<CaseId, Vec<ExceptionReport>>,
 }
 
-/// A placement: one home, even if the legal status changes.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Placement {
-    pub started_on: NaiveDate,
-    pub ended_on: Option<NaiveDate>,
-    /// Code of the placement in the statutory return.
-    pub code: String,
-    /// Whether a period of care began with it.
-    pub is_first: bool,
-}
-
-pub async fn load(
+/// Reads the records of a period, and keeps those that the report counts.
+pub(super) async fn load(
     context: &CouncilContext,
     audience: &Audience,
+    cases: &CountedCases,
     period: Period,
 ) -> Result<Records, ServiceError> {
-    let (audience, work) = (audience.clone(), context.work());
-    work.list(async move |conn, caller| read(conn, &caller.council, &audience, period).await).await
+    let work = context.work();
+    let mut records =
+        work.list(async move |conn, caller| read(conn, &caller.council, period).await).await?;
+    let is_counted = |id: CaseId| cases.children.contains(&id) || cases.carers.contains(&id);
+    let counts = |id: Option<CaseId>| audience.team.is_none() || id.is_some_and(is_counted);
+    // The records that stayed with a merged duplicate repeat those of the remaining case, and are not counted.
+    let is_merged = |id: CaseId| cases.duplicates.contains(&id);
+    records.decisions.retain(|decision| counts(Some(decision.case_id)));
+    records.bookings.retain(|booking| !is_merged(booking.case_id) && counts(Some(booking.case_id)));
+    records.tasks.retain(|task| !task.case_id.is_some_and(is_merged) && counts(task.case_id));
+    Ok(records)
 }
 
 async fn read(
     conn: &mut Conn,
     council: &CouncilCode,
-    audience: &Audience,
     period: Period,
 ) -> Result<Records, StoreError> {
     let (scope, from, to) = (CaseScope::all(), Some(period.from), Some(period.to));
-    let mut children = all_pages(async |last: Option<&Child>| {
-        let (filter, after) = (audience.filter(), last.map(|child| child.case.id));
-        let cases = cases_after(conn, council, &scope, &filter, after, PAGE).await?;
-        children_load(conn, council, cases).await
-    })
-    .await?;
     let sittings = all_pages(async |last: Option<&Sitting>| {
         let after = last.map(|sitting| (sitting.held_on, sitting.id));
         let page = SittingPage { descending: false, after: after.as_ref(), limit: PAGE };
@@ -80,41 +76,37 @@ async fn read(
         sitting_list(conn, council, &filter, page).await
     })
     .await?;
-    let mut decisions = all_pages(async |last: Option<&Decision>| {
+    let decisions = all_pages(async |last: Option<&Decision>| {
         let after = last.map(|decision| (decision.decided_on, decision.id));
         let page = DecisionPage { descending: false, after: after.as_ref(), limit: PAGE };
         let filter = DecisionFilter { from, to, ..DecisionFilter::default() };
         decision_list(conn, council, &scope, &filter, page).await
     })
     .await?;
+    let bookings = report_booking_list(conn, council, period).await?;
+    let tasks = report_task_list(conn, council, period).await?;
+    Ok(Records { sittings, bookings, decisions, tasks })
+}
+
+pub(super) async fn exception_reports(
+    context: &CouncilContext,
+) -> Result<ExceptionReports, ServiceError> {
+    let work = context.work();
+    work.list(async move |conn, caller| read_exception_reports(conn, &caller.council).await).await
+}
+
+async fn read_exception_reports(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<ExceptionReports, StoreError> {
+    let scope = CaseScope::all();
     let reports = all_pages(async |last: Option<&ExceptionReport>| {
         let (filter, after) = (ReportFilter::default(), last.map(|report| report.id));
         exception_report_list(conn, council, &scope, &filter, after, PAGE).await
     })
     .await?;
-    let reports = reports.into_iter().filter(|it| it.withdrawal.is_none());
-    children.retain(|it| audience.counts(&it.case));
-    let counted: HashSet<CaseId> = children.iter().map(|it| it.case.id).collect();
-    let counts =
-        |id: Option<CaseId>| audience.team.is_none() || id.is_some_and(|id| counted.contains(&id));
-    decisions.retain(|decision| counts(Some(decision.case_id)));
-    // The records that stayed with a merged duplicate repeat those of the remaining case, and are not counted.
-    let merged = children.iter().flat_map(|child| duplicates(&child.case));
-    let merged: Vec<_> = merged.map(|duplicate| duplicate.id).collect();
-    children.retain(|it| !it.is_stated_carer());
-    let mut bookings = report_booking_list(conn, council, period).await?;
-    bookings.retain(|booking| !merged.contains(&booking.case_id) && counts(Some(booking.case_id)));
-    let mut tasks = report_task_list(conn, council, period).await?;
-    tasks
-        .retain(|task| task.case_id.is_none_or(|id| !merged.contains(&id)) && counts(task.case_id));
-    Ok(Records {
-        children,
-        sittings,
-        bookings,
-        decisions,
-        tasks,
-        exception_reports: by_case(reports.map(|report| (report.case_id, report))),
-    })
+    let reports = reports.into_iter().filter(|report| report.withdrawal.is_none());
+    Ok(by_case(reports.map(|report| (report.case_id, report))))
 }
 
 /// Reads the page after the last record until a page is not full.
@@ -130,20 +122,4 @@ async fn all_pages<T>(
             return Ok(all);
         }
     }
-}
-
-/// The placements in the timeline of a child up to a day, in order. There are none if the child's records cannot be read.
-#[must_use]
-pub fn placements(child: &Child, until: NaiveDate) -> Vec<Placement> {
-    let timeline = child.timeline(&Dictionary::default(), until).unwrap_or_default();
-    let mut all = Vec::new();
-    for time in timeline.times_in_care() {
-        all.extend(time.placements.iter().map(|home| Placement {
-            started_on: home.started_on,
-            ended_on: home.ended_on,
-            code: home.code.map(|it| it.code()).unwrap_or_default().to_owned(),
-            is_first: home.started_on == time.started_on && !time.may_be_earlier,
-        }));
-    }
-    all
 }

@@ -1,7 +1,7 @@
 //! The figures of reports for past periods. Permission: `reports.read`. The children behind them are only for callers who also
 //! have `cases.read`, within their scope; small numbers are hidden from others.
 
-use std::collections::{BTreeSet, HashMap, HashSet};
+use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
 use permanence_api_macros::{dto, op};
@@ -20,6 +20,9 @@ use super::routes_period::{RequestedPeriod, is_rounded};
 use super::views::{ReportAccess, ReportFigures};
 use super::{page, table};
 use crate::routes_audience::audience;
+
+/// Number of cases read at a time. Other reads of the same thread wait meanwhile.
+const CASES_AT_ONCE: usize = 500;
 
 pub fn configure(routes: &mut Routes) {
     routes.add(get_report).add(get_report_page).add(get_report_table).add(get_report_children);
@@ -106,7 +109,8 @@ async fn calculated(
         let detail = with_choices("The council has no report with this code.", known);
         return Err(Problem::new(ProblemCode::NotFound, detail));
     }
-    let report = Box::pin(calculate(&context, &audience, report, period)).await?;
+    let may_list = listed != Some(false);
+    let report = Box::pin(calculate(&context, &audience, report, period, may_list)).await?;
     let forms = who
         .if_permitted::<scope::FormsRead>()
         .await?
@@ -120,17 +124,27 @@ async fn calculated(
         figures.flat_map(|figure| figure.children.iter().flatten()).copied().collect();
     let all = audience.sees_all(|id| behind.contains(&id));
     let sealed = behind.iter().copied().filter(|id| audience.is_only_sealed(*id)).collect();
-    let found = visible(who.services(), &reading.caller(), behind.into_iter().collect()).await?;
-    let cases: HashMap<_, _> = found.into_iter().map(|case| (case.id, case)).collect();
-    let mut texts: HashSet<CaseId> = HashSet::new();
+    let listed = listed.unwrap_or(report.names_children);
+    let mut access =
+        ReportAccess { sealed, all, listed, rounded, forms, ..ReportAccess::default() };
+    let (reader, behind) = (reading.caller(), Vec::from_iter(behind));
+    for ids in behind.chunks(CASES_AT_ONCE) {
+        let found = visible(who.services(), &reader, ids.to_vec()).await?;
+        access.visible.extend(found.iter().map(|case| case.id));
+        if listed || !report.notes.is_empty() {
+            access.cases.extend(found.into_iter().map(|case| (case.id, case)));
+        }
+    }
     if (report.reasons.is_some() || !report.notes.is_empty())
         && let Some(reading) = who.if_permitted::<scope::ExceptionsRead>().await?
     {
-        let (caller, ids) = (reading.caller(), cases.keys().copied().collect());
-        texts.extend(visible(who.services(), &caller, ids).await?.iter().map(|case| case.id));
+        let (reader, named) = (reading.caller(), Vec::from_iter(access.cases.keys().copied()));
+        for ids in named.chunks(CASES_AT_ONCE) {
+            let found = visible(who.services(), &reader, ids.to_vec()).await?;
+            access.texts.extend(found.iter().map(|case| case.id));
+        }
     }
-    let listed = listed.unwrap_or(report.names_children);
-    Ok((report, ReportAccess { cases, sealed, all, listed, rounded, texts, forms }))
+    Ok((report, access))
 }
 
 /// The name of a report's file, without its ending.

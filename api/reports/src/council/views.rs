@@ -160,6 +160,8 @@ pub struct CountedChild {
 #[derive(Debug, Default)]
 pub(crate) struct ReportAccess {
     /// Cases that the caller may see, among those behind the figures.
+    pub(crate) visible: HashSet<CaseId>,
+    /// The records of the `visible` cases, if the response can name a child: in a list, or beside a note.
     pub(crate) cases: HashMap<CaseId, Case>,
     /// Cases that are hidden only by the seal after an adoption, if the caller's roles cover all cases.
     /// They are counted exactly, and not named.
@@ -205,7 +207,7 @@ impl ReportAccess {
     /// Whether the caller may count every child behind a figure.
     fn sees(&self, figure: &Figure) -> bool {
         let children = figure.children.as_deref().unwrap_or_default();
-        let all = children.iter().all(|id| self.cases.contains_key(id) || self.sealed.contains(id));
+        let all = children.iter().all(|id| self.visible.contains(id) || self.sealed.contains(id));
         all && (self.all || !children.is_empty())
     }
 

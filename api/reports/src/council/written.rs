@@ -21,7 +21,6 @@ use permanence_store::{ALL_ROWS, CaseScope};
 use serde_json::{Map, Value};
 
 use super::figures::{Figure, Group, Note};
-use super::records::Records;
 
 fn form_codes(policy: &Policy, code: &str, clauses: &[ClauseId]) -> Vec<Code> {
     let own = policy.rulebook.forms.iter().filter(|form| {
@@ -94,7 +93,7 @@ pub(super) async fn feedback(
     context: &CouncilContext,
     policy: &Policy,
     report: &Report,
-    records: &Records,
+    counted: &HashSet<CaseId>,
     period: Period,
 ) -> Result<(Vec<Group>, Vec<Note>), ServiceError> {
     let mut sections: Vec<(&Tracker, &TrackerSection)> = Vec::new();
@@ -114,7 +113,6 @@ pub(super) async fn feedback(
             tracker_entry_list(conn, &caller.council, &all, &filter, None, ALL_ROWS).await
         })
         .await?;
-    let counted: HashSet<CaseId> = records.children.iter().map(|it| it.case.id).collect();
     entries.retain(|entry| counted.contains(&entry.case_id));
     let (mut with, mut without, mut notes) = (Vec::new(), Vec::new(), Vec::new());
     for (tracker, section) in sections {

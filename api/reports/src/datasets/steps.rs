@@ -23,8 +23,8 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::StoreError;
 use permanence_store::ids::CaseId;
 
-/// Number of cases read at a time.
-const BATCH_SIZE: i64 = 500;
+/// Number of cases read at a time. Other reads of the same thread wait meanwhile.
+const BATCH_SIZE: i64 = 100;
 
 /// The orders that give a child a permanent home, with their names in the Standard Safeguarding Dataset.
 const ORDERS: [(PermanenceOption<'static>, &str); 3] = [
@@ -145,7 +145,6 @@ pub(super) async fn list_with_withdrawn(
     context: &CouncilContext,
 ) -> Result<Vec<PermanenceSteps>, ServiceError> {
     let today = context.services.today();
-    let dictionary = context.policy(today)?.dictionary();
     let mut steps = Vec::new();
     let mut after: Option<CaseId> = None;
     loop {
@@ -164,23 +163,29 @@ pub(super) async fn list_with_withdrawn(
             .await?;
         let Some(last) = children.last() else { return Ok(steps) };
         after = Some(last.case.id);
-        for child in &children {
-            let mut present = of(child, dictionary, today)?;
-            present.iter_mut().for_each(|one| one.referrals = referrals(&child.events, one));
-            let mut gone = withdrawn(child, &events, &facts);
-            gone.retain(|gone| {
-                let is_other = |one: &PermanenceSteps| {
-                    one.decided_on != gone.decided_on && one.referrals.is_disjoint(&gone.referrals)
-                };
-                present.iter().filter(|one| one.is_adoption()).all(is_other)
-            });
-            steps.extend(gone.into_iter().chain(present).map(|one| PermanenceSteps {
-                case_id: Some(child.case.id),
-                reference: child.case.reference.clone(),
-                external_refs: refs_in(&child.case.details),
-                ..one
-            }));
-        }
+        let compute = context.off_the_async_threads(move |context| {
+            let dictionary = context.policy(today)?.dictionary();
+            for child in &children {
+                let mut present = of(child, dictionary, today)?;
+                present.iter_mut().for_each(|one| one.referrals = referrals(&child.events, one));
+                let mut gone = withdrawn(child, &events, &facts);
+                gone.retain(|gone| {
+                    let is_other = |one: &PermanenceSteps| {
+                        one.decided_on != gone.decided_on
+                            && one.referrals.is_disjoint(&gone.referrals)
+                    };
+                    present.iter().filter(|one| one.is_adoption()).all(is_other)
+                });
+                steps.extend(gone.into_iter().chain(present).map(|one| PermanenceSteps {
+                    case_id: Some(child.case.id),
+                    reference: child.case.reference.clone(),
+                    external_refs: refs_in(&child.case.details),
+                    ..one
+                }));
+            }
+            Ok(steps)
+        });
+        steps = compute.await?;
     }
 }
 
