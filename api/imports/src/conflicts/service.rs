@@ -1,7 +1,7 @@
 //! Lists conflicts: values in which a case differs from what a file or a sync last sent.
 //! Conflicts are not stored. They are computed from the records, so each disappears with the edit or import that resolves it.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeSet, HashMap};
 
 use chrono::NaiveDate;
 use permanence_cases::care_events::history::EPISODE;
@@ -11,7 +11,7 @@ use permanence_cases::facts::child::{Child, children_load};
 use permanence_cases::imported::{Imported, SYNCED, details_of};
 use permanence_cases::last_sent::Sender;
 use permanence_cases::merged::merged_into;
-use permanence_cases::record::CaseStatus;
+use permanence_cases::record::{Case, CaseStatus};
 use permanence_cases::service::case_of;
 use permanence_cases::store::{CaseCursor, CaseFilter, CasePage, CaseSort, case_list};
 use permanence_core::code::camel;
@@ -22,6 +22,7 @@ use permanence_store::ids::{CareEventId, CaseId};
 use permanence_store::{Conn, StoreError};
 use serde_json::{Value, json};
 
+use super::store::cases_with_edited_events;
 use crate::work::corrections::members;
 use crate::work::stored::stored_of;
 
@@ -55,9 +56,9 @@ pub(super) async fn list(
     after: Option<Position>,
     limit: u16,
 ) -> Result<(Vec<Conflict>, Option<Position>), ServiceError> {
-    let found = services.work(caller).list(async move |conn, caller| {
-        let (mut found, mut before) = (Vec::new(), after.and_then(|(case, _)| case));
-        loop {
+    let (mut found, mut before) = (Vec::new(), after.and_then(|(case, _)| case));
+    while found.len() <= usize::from(limit) {
+        let read = services.work(caller).list(async move |conn, caller| {
             let cursor = before.map(CaseCursor::Created);
             let next = CasePage {
                 sort: CaseSort::Created,
@@ -72,35 +73,64 @@ pub(super) async fn list(
                         .await?
                 }
             };
-            let is_last = cases.is_empty() || only.is_some();
-            for child in children_load(conn, &caller.council, cases).await? {
-                let imported = details_of(&child.case)?.imported;
-                let mut all = of_case(conn, caller, &child, &imported).await?;
-                all.extend(of_events(&child, &imported));
-                all.extend(of_facts(&child, &imported));
-                // A merged duplicate cannot be edited, and the case that was kept has its records.
-                all.retain(|_| merged_into(&child.case).is_none());
-                let conflicts = all.into_iter().enumerate().map(|(number, difference)| Conflict {
-                    case_id: child.case.id,
-                    reference: child.case.reference.clone(),
-                    difference,
-                    position: (before, number),
-                });
-                found.extend(conflicts.filter(|it| Some(it.position) > after));
-                before = Some(child.case.id);
-            }
-            if is_last || found.len() > usize::from(limit) {
-                return Ok::<_, ServiceError>(found);
-            }
+            let last = cases.last().map(|case| case.id);
+            Ok::<_, ServiceError>((of_cases(conn, caller, &cases, before).await?, last))
+        });
+        let (conflicts, last) = read.await?;
+        found.extend(conflicts.into_iter().filter(|it| Some(it.position) > after));
+        before = last;
+        if last.is_none() || only.is_some() {
+            break;
         }
+    }
+    Ok(whole_page(found, limit, |conflict| conflict.position))
+}
+
+/// The conflicts of consecutive cases. `before` is the case that precedes the first.
+async fn of_cases(
+    conn: &mut Conn,
+    caller: &Caller,
+    cases: &[Case],
+    mut before: Option<CaseId>,
+) -> Result<Vec<Conflict>, ServiceError> {
+    let mut all = Vec::with_capacity(cases.len());
+    for case in cases {
+        all.push((case, details_of(case)?.imported));
+    }
+    // A child's records are loaded only if an event or a fact among them can be in conflict.
+    let ids: Vec<CaseId> = cases.iter().map(|case| case.id).collect();
+    let with_edits = cases_with_edited_events(conn, &caller.council, &ids).await?;
+    let edited = all.iter().filter(|(case, imported)| {
+        with_edits.contains(&case.id) || !imported.overridden_facts.is_empty()
     });
-    Ok(whole_page(found.await?, limit, |conflict| conflict.position))
+    let edited = edited.map(|(case, _)| Case::clone(case)).collect();
+    let children = children_load(conn, &caller.council, edited).await?;
+    let children: HashMap<CaseId, Child> =
+        children.into_iter().map(|child| (child.case.id, child)).collect();
+    let mut found = Vec::new();
+    for (case, imported) in all {
+        let mut differences = of_case(conn, caller, case, &imported).await?;
+        if let Some(child) = children.get(&case.id) {
+            differences.extend(of_events(child, &imported));
+            differences.extend(of_facts(child, &imported));
+        }
+        // A merged duplicate cannot be edited, and the case that was kept has its records.
+        differences.retain(|_| merged_into(case).is_none());
+        found.extend(differences.into_iter().enumerate().map(|(number, difference)| Conflict {
+            case_id: case.id,
+            reference: case.reference.clone(),
+            difference,
+            position: (before, number),
+        }));
+        before = Some(case.id);
+    }
+    Ok(found)
 }
 
 async fn of_case(
     conn: &mut Conn,
     caller: &Caller,
-    Child { case, .. }: &Child,
+    case: &Case,
     imported: &Imported,
 ) -> Result<Vec<Difference>, StoreError> {
     let mut given: Vec<(&str, &str, Value)> = Vec::new();
