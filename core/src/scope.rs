@@ -160,9 +160,10 @@ impl Record {
 
     /// The scope of a value that this record gives a fact, and the day that decides which span of that scope the value belongs
     /// to.
-    pub fn place_of(
+    pub fn scope_and_day_of(
         &self,
-        (fact, value): (&str, &Value),
+        fact: &str,
+        value: &Value,
         dictionary: &Dictionary,
         as_of: NaiveDate,
     ) -> (Scope, NaiveDate) {

@@ -190,8 +190,8 @@ pub(crate) async fn create(
         unit.create(&case, None).await?;
         let refs = case.external_refs();
         if !refs.is_empty() {
-            let of = (ReferredKind::Case, case.id.untyped());
-            claim_in_txn(unit.tx, unit.caller, of, &refs).await?;
+            claim_in_txn(unit.tx, unit.caller, ReferredKind::Case, case.id.untyped(), &refs)
+                .await?;
         }
         restore_protections_in_txn(unit, case, true).await
     });
@@ -333,7 +333,7 @@ pub(super) async fn change(
         let case = unit.update(case, why).await?;
         let refs = case.external_refs();
         if refs != before.external_refs() {
-            claim_in_txn(unit.tx, unit.caller, (ReferredKind::Case, id.untyped()), &refs).await?;
+            claim_in_txn(unit.tx, unit.caller, ReferredKind::Case, id.untyped(), &refs).await?;
         }
         if case.reference == before.reference && refs == before.external_refs() {
             Ok(case)

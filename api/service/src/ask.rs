@@ -4,6 +4,7 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 
 use chrono::NaiveDate;
+use permanence_core::evaluator::Extent;
 use permanence_core::rejection::with_choices;
 use permanence_core::rulebook::{Panel, Policy};
 use permanence_core::{Answer, Capability, CouncilCode, Effect, FactName, Facts, Finding};
@@ -172,6 +173,23 @@ impl CouncilContext {
             answer.findings.extend(not_accepted(policy, capability, &rejected));
         }
         Ok(answers)
+    }
+
+    /// Evaluates one capability on the current thread, for a caller that is [off the async threads](Self::off_the_async_threads).
+    pub fn ask_here(
+        &self,
+        policy: &Policy,
+        calendar: &Calendar,
+        capability: Capability,
+        as_of: NaiveDate,
+        facts: Facts,
+    ) -> Result<Answer, ServiceError> {
+        let (asked, rejected) = self.question(policy, calendar, as_of, facts);
+        let mut answers =
+            self.council.evaluate_several_here([(capability, Extent::Whole)], &[asked])?;
+        let [mut answer] = answers.pop().ok_or_else(no_question)?;
+        answer.findings.extend(not_accepted(policy, capability, &rejected));
+        Ok(answer)
     }
 
     /// Evaluates one capability on several sets of facts and returns the answers in order.

@@ -9,13 +9,16 @@ use permanence_core::CouncilCode;
 use permanence_store::ids::ImportId;
 use tokio::sync::Notify;
 
+/// An import that this server is working on, with its council.
+pub type RunningImport = (CouncilCode, ImportId);
+
 /// What the requests of this process share with its worker.
 #[derive(Debug, Default)]
 pub struct Queue {
     /// Wakes the worker for a new import.
     new: Notify,
     /// Imports that this process works on.
-    held: Mutex<BTreeSet<(CouncilCode, ImportId)>>,
+    held: Mutex<BTreeSet<RunningImport>>,
     /// Set when the process is about to stop. The worker then starts nothing new, or it would claim again the imports that it has
     /// just released.
     stopping: AtomicBool,
@@ -50,15 +53,15 @@ impl Queue {
         self.has_traces.swap(false, Ordering::AcqRel)
     }
 
-    pub fn held(&self) -> Vec<(CouncilCode, ImportId)> {
+    pub fn held(&self) -> Vec<RunningImport> {
         self.held.lock().unwrap_or_else(PoisonError::into_inner).iter().cloned().collect()
     }
 
-    pub fn hold(&self, import: (CouncilCode, ImportId)) {
+    pub fn hold(&self, import: RunningImport) {
         self.held.lock().unwrap_or_else(PoisonError::into_inner).insert(import);
     }
 
-    pub fn finish(&self, import: &(CouncilCode, ImportId)) {
+    pub fn finish(&self, import: &RunningImport) {
         self.held.lock().unwrap_or_else(PoisonError::into_inner).remove(import);
     }
 }

@@ -231,7 +231,8 @@ pub fn current_facts<'a>(
             });
             all.extend(records.iter().filter_map(|record| {
                 let (date, value) = entry.read(record, dictionary, as_of)?;
-                let (scope, own) = record.place_of((name.as_str(), &value), dictionary, as_of);
+                let (scope, own) =
+                    record.scope_and_day_of(name.as_str(), &value, dictionary, as_of);
                 let is_stated = dictionary.scope(Scoped::Facts, name.as_str()).is_some();
                 let scope = if is_stated || entry.follows_record() {
                     scope

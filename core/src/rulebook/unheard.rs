@@ -39,7 +39,8 @@ impl Dictionary {
     /// `earlier` those of another day.
     pub fn needs_before_moves<E>(
         &self,
-        (timeline, as_of): (&Timeline, NaiveDate),
+        timeline: &Timeline,
+        as_of: NaiveDate,
         today: impl FnOnce() -> Facts,
         earlier: impl Fn(&Self, NaiveDate) -> Result<Facts, E>,
     ) -> Result<BTreeMap<FactName, Value>, E> {

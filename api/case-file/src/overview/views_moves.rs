@@ -45,8 +45,13 @@ pub struct BookingToCheck {
 
 impl BookingToCheck {
     pub(super) fn of(it: &DatedBooking, sheet: &Sheet<'_>, policy: &Policy) -> Option<Self> {
-        let child = (sheet.child, &sheet.timeline);
-        let carers_left_on = carers_left_on(&it.booking, it.held_on, child, policy.dictionary())?;
+        let carers_left_on = carers_left_on(
+            &it.booking,
+            it.held_on,
+            sheet.child,
+            &sheet.timeline,
+            policy.dictionary(),
+        )?;
         Some(Self { booking_id: it.booking.id.into(), carers_left_on })
     }
 }

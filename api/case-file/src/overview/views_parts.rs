@@ -241,7 +241,7 @@ async fn drift_part(
     let (listed, asked) = (found.listed.as_deref(), context.council.ask(today, facts).question);
     let notes = answers.iter().chain([&due_dates]).flat_map(|it| &it.findings);
     let mut not_checked =
-        listed.map(|it| NotChecked::all(it, (sheet, &asked), notes, policy)).unwrap_or_default();
+        listed.map(|it| NotChecked::all(it, sheet, &asked, notes, policy)).unwrap_or_default();
     not_checked.truncate(MAX_ENTRIES.into());
     let steps = listed.map(|it| ChildStep::all(it, &sight, today, policy));
     Ok(DriftPart {

@@ -26,8 +26,14 @@ pub(super) async fn without_effect(context: &CouncilContext, event: &CareEvent) 
     };
     let ends =
         others.iter().filter_map(|it| remarks::adopted_on(it.ended_on, it.details.get("end")));
-    let days = (event.started_on, event.ended_on);
-    remarks::without_effect(kind, days, event.details.as_object()?, ends.max())
+
+    remarks::without_effect(
+        kind,
+        event.started_on,
+        event.ended_on,
+        event.details.as_object()?,
+        ends.max(),
+    )
 }
 
 async fn ask(context: &CouncilContext, event: &CareEvent) -> Result<Vec<Finding>, ServiceError> {

@@ -20,7 +20,7 @@ use super::origin::add_refs;
 use super::record::CareEvent;
 use super::service::{CareEventChange, Edit, NewCareEvent};
 use super::views::{CareEventView, warnings_of};
-pub use super::views_details::CareEventUpdate;
+use super::views_details::CareEventUpdate;
 use super::views_details::{CareEventDetails, members, merge, refuse_unread};
 use super::{check, service, unusual, values};
 use crate::if_unusual::IfUnusual;

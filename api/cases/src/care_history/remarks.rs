@@ -93,7 +93,8 @@ impl Cause {
 /// child ended with an adoption.
 pub fn without_effect(
     kind: CareEventKind,
-    (started_on, ended_on): (Option<NaiveDate>, Option<NaiveDate>),
+    started_on: Option<NaiveDate>,
+    ended_on: Option<NaiveDate>,
     details: &Map<String, Value>,
     adopted_on: Option<NaiveDate>,
 ) -> Option<Remark> {

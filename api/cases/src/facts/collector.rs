@@ -329,7 +329,7 @@ fn approvals(papers: &[Paper]) -> Vec<Vec<Code>> {
         let same = of_type.get(&(paper.case_id, &paper.document)).into_iter().flatten();
         let later = same.filter(|it| it.0 > place);
         let later = later.map(|(_, it)| (&it.0.details.0, it.1.as_slice())).collect_vec();
-        approvals_in_force((&paper.details.0, own), &later)
+        approvals_in_force(&paper.details.0, own, &later)
     });
     in_force.collect()
 }

@@ -85,7 +85,7 @@ pub(super) fn forms(sheet: &Sheet<'_>) -> Account {
             // Care episodes record the placement and the legal status better than a form that mentions them.
             let of_history = GROUPS.iter().any(|group| group.contains(&name));
             let holds = day(value).is_some() || (!of_history && form.date <= sheet.as_of);
-            let (scope, on) = form.place_of((name, value), sheet.dictionary, sheet.as_of);
+            let (scope, on) = form.scope_and_day_of(name, value, sheet.dictionary, sheet.as_of);
             if holds && !fact::OF_THE_OCCASION.contains(&name) && sheet.timeline.counts(scope, on) {
                 facts.insert(name, value.clone(), form.date);
             }

@@ -10,7 +10,8 @@ use serde_json::Value;
 /// Each paper is passed as its details and its approvals; `later` is sorted oldest first.
 #[must_use]
 pub fn approvals_in_force(
-    (details, approvals): (&Value, &[Code]),
+    details: &Value,
+    approvals: &[Code],
     later: &[(&Value, &[Code])],
 ) -> Vec<Code> {
     let has_other_text = |other: &Value| {

@@ -156,9 +156,14 @@ impl<'a> Sheet<'a> {
             let facts = current_facts(records, self.dictionary, &self.timeline, self.as_of, known);
             self.add(vec![Account { by: Teller::Panel, facts }])?;
         }
-        let (child, day) = (self.child, (&self.timeline, self.as_of));
+        let child = self.child;
         let earlier = |dictionary: &Dictionary, as_of| child.facts(dictionary, as_of);
-        for (name, value) in self.dictionary.needs_before_moves(day, || self.facts(), earlier)? {
+        for (name, value) in self.dictionary.needs_before_moves(
+            &self.timeline,
+            self.as_of,
+            || self.facts(),
+            earlier,
+        )? {
             self.conclude(name.as_str(), value);
         }
         Ok(self)

@@ -60,7 +60,8 @@ impl NotChecked {
     #[must_use]
     pub fn all<'a>(
         child: &'a Entry,
-        (sheet, question): (&Sheet<'_>, &Question),
+        sheet: &Sheet<'_>,
+        question: &Question,
         notes: impl Iterator<Item = &'a Finding>,
         policy: &Policy,
     ) -> Vec<Self> {

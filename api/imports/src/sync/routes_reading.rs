@@ -281,8 +281,8 @@ fn without_effect(events: &[(String, NewCareEvent)]) -> impl Iterator<Item = Syn
         events.iter().filter_map(|(_, it)| remarks::adopted_on(it.ended_on, it.details.get("end")));
     let adopted_on = ends.max();
     events.iter().filter_map(move |(id, it)| {
-        let days = (it.started_on, it.ended_on);
-        let remark = remarks::without_effect(it.kind, days, &it.details, adopted_on)?;
+        let remark =
+            remarks::without_effect(it.kind, it.started_on, it.ended_on, &it.details, adopted_on)?;
         Some(SyncIssue::of_remark(it.kind, id, remark))
     })
 }

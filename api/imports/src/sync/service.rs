@@ -200,7 +200,7 @@ async fn write(
     let logged = council.clone();
     let written = services.store.write_once(async move |tx: &mut Tx| {
         for (case, key) in &ids {
-            external_ref_create_in_txn(tx, &council, (ReferredKind::Case, case.untyped()), key)
+            external_ref_create_in_txn(tx, &council, ReferredKind::Case, case.untyped(), key)
                 .await?;
         }
         let is_sealed = all.write_in_txn(tx, &council).await?;

@@ -63,7 +63,7 @@ pub(crate) async fn attendance_whole_sittings(
     held.retain(|(id, panel, on)| {
         entries
             .iter()
-            .any(|it| it.sitting_id == *id && !has_lapsed(it, (panel.as_str(), *on), &terms))
+            .any(|it| it.sitting_id == *id && !has_lapsed(it, panel.as_str(), *on, &terms))
     });
     Ok(held.into_iter().map(|it| it.0).collect())
 }

@@ -56,7 +56,8 @@ impl BookedRequest<'_> {
 pub fn carers_left_on(
     booking: &Booking,
     held_on: NaiveDate,
-    (child, timeline): (&Child, &Timeline),
+    child: &Child,
+    timeline: &Timeline,
     dictionary: &Dictionary,
 ) -> Option<NaiveDate> {
     let about = booking.about();
@@ -82,7 +83,7 @@ impl Item {
             return Ok(None);
         }
         let timeline = self.child.timeline(dictionary, as_of)?;
-        Ok(carers_left_on(booking, self.sitting.held_on, (&self.child, &timeline), dictionary))
+        Ok(carers_left_on(booking, self.sitting.held_on, &self.child, &timeline, dictionary))
     }
 }
 

@@ -151,8 +151,8 @@ async fn try_create(
         unit.audit(booking, None)?;
         let refs = &booking.details.external_refs;
         if !refs.is_empty() {
-            let of = (ReferredKind::Booking, booking.id.untyped());
-            claim_in_txn(unit.tx, unit.caller, of, refs).await?;
+            claim_in_txn(unit.tx, unit.caller, ReferredKind::Booking, booking.id.untyped(), refs)
+                .await?;
         }
         carry_over_in_txn(unit, &judged.item).await?;
         add_in_txn(unit, Origin::from(booking), asked).await?;

@@ -260,9 +260,9 @@ impl MailState<'_> {
         is_wanted: impl Fn(&Attendance) -> bool,
     ) -> Vec<&Recipient> {
         let terms: Vec<Term> = self.file.terms.iter().map(Term::from).collect();
-        let sitting = (day.sitting.panel.as_str(), day.sitting.held_on);
+        let (panel, held_on) = (day.sitting.panel.as_str(), day.sitting.held_on);
         let entries = day.attendance.iter().filter(|entry| {
-            !entry.is_absent() && is_wanted(entry) && !has_lapsed(entry, sitting, &terms)
+            !entry.is_absent() && is_wanted(entry) && !has_lapsed(entry, panel, held_on, &terms)
         });
         entries.filter_map(|entry| self.person(entry.person_ref.as_ref())).collect()
     }

@@ -122,8 +122,14 @@ async fn update(
         let others = others_in_txn(unit, &before, &sharing).await?;
         withdraw_approvals_in_txn(unit, &before, &others).await?;
         let paper = unit.update(paper, None).await?;
-        let of = (ReferredKind::Paper, paper.id.untyped());
-        claim_in_txn(unit.tx, unit.caller, of, &refs_in(&paper.details)).await?;
+        claim_in_txn(
+            unit.tx,
+            unit.caller,
+            ReferredKind::Paper,
+            paper.id.untyped(),
+            &refs_in(&paper.details),
+        )
+        .await?;
         changed.finish_in_txn(unit, booking).await
     })
     .await

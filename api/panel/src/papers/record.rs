@@ -135,7 +135,7 @@ impl Paper {
         let later = all.iter().filter(|it| it.document == self.document && it.id > self.id);
         let later =
             later.sorted_by_key(|it| it.id).map(|it| (&it.details, it.approvals.as_slice()));
-        approvals_in_force((&self.details, &self.approvals), &later.collect_vec())
+        approvals_in_force(&self.details, &self.approvals, &later.collect_vec())
     }
 
     /// Whether it was added after the decision, so that the panel did not have it.

@@ -187,8 +187,7 @@ pub(super) async fn store_in_txn(
     unit.create(&paper, None).await?;
     let refs = refs_in(&paper.details);
     if !refs.is_empty() {
-        claim_in_txn(unit.tx, unit.caller, (ReferredKind::Paper, paper.id.untyped()), &refs)
-            .await?;
+        claim_in_txn(unit.tx, unit.caller, ReferredKind::Paper, paper.id.untyped(), &refs).await?;
     }
     changed.finish_in_txn(unit, booking).await
 }

@@ -11,7 +11,7 @@ use permanence_service::external::service::claim_in_txn;
 use permanence_service::{
     Admits, CouncilContext, Creation, Idempotent, ServiceError, audited, current,
 };
-use permanence_store::ids::{AnyId, PersonId};
+use permanence_store::ids::PersonId;
 
 use super::cover::CoverChanges;
 use super::record::{Person, PersonCursor, PersonFilter, PersonKind};
@@ -97,7 +97,14 @@ pub async fn create(
         checked?;
         unit.create(&person, None).await?;
         if !person.external_refs.is_empty() {
-            claim_in_txn(unit.tx, unit.caller, referred(&person), &person.external_refs).await?;
+            claim_in_txn(
+                unit.tx,
+                unit.caller,
+                ReferredKind::Person,
+                person.id.untyped(),
+                &person.external_refs,
+            )
+            .await?;
         }
         Ok(person)
     })
@@ -195,7 +202,14 @@ pub(super) async fn update(
         }
         let person = unit.update(person, None).await?;
         if person.external_refs != before.external_refs {
-            claim_in_txn(unit.tx, unit.caller, referred(&person), &person.external_refs).await?;
+            claim_in_txn(
+                unit.tx,
+                unit.caller,
+                ReferredKind::Person,
+                person.id.untyped(),
+                &person.external_refs,
+            )
+            .await?;
         }
         Ok(person)
     })
@@ -230,10 +244,6 @@ impl PersonChanges {
             ..person
         }
     }
-}
-
-fn referred(person: &Person) -> (ReferredKind, AnyId) {
-    (ReferredKind::Person, person.id.untyped())
 }
 
 audited!(Person as PERSON);

@@ -170,9 +170,7 @@ fn in_office<'a>(
     terms: &[PanelMember],
 ) -> Vec<&'a Attendance> {
     let terms: Vec<Term> = terms.iter().map(Term::from).collect();
-    entries
-        .filter(|it| !has_lapsed(it, (sitting.panel.as_str(), sitting.held_on), &terms))
-        .collect()
+    entries.filter(|it| !has_lapsed(it, sitting.panel.as_str(), sitting.held_on, &terms)).collect()
 }
 
 /// The attendees who are in the chair.

@@ -167,8 +167,7 @@ pub async fn create(
         let mut action = new.into_task(case.as_ref(), unit.now)?;
         note_mention(&mut action);
         action.details.external_refs = read_refs(&refs, &[]);
-        let of = (ReferredKind::Action, action.id.untyped());
-        claim_in_txn(unit.tx, unit.caller, of, &action.details.external_refs).await?;
+        claim_in_txn(unit.tx, unit.caller, ReferredKind::Action, action.id.untyped(), &action.details.external_refs).await?;
         store_asked_in_txn(unit, &mut action).await?;
         Ok(CreatedAction { action, case })
     })

@@ -22,7 +22,6 @@ use permanence_service::fact_sheet::FactSheet;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
 use serde_json::{Map, Value, json};
-use tokio::runtime::Handle;
 
 use super::arrangements::{decisions, homes, is_long_term, permanence_decision};
 use super::figures::Group;
@@ -129,8 +128,8 @@ impl PolicyResults {
             sheet.read(&whole, policy.dictionary()).read(&duties, policy.dictionary());
             sheet.set(fact::PANEL_DECISIONS, Some(FactValue::List(take(&mut self.decisions))));
             let facts = sheet.into_facts();
-            let ask = context.ask_with(policy, &calendar, [Capability::Reports], period.to, facts);
-            let [answer] = Handle::current().block_on(ask)?;
+            let answer =
+                context.ask_here(policy, &calendar, Capability::Reports, period.to, facts)?;
             let mut findings = answer.findings.clone();
             findings.retain(|it| self.clauses.iter().any(|(id, _)| it.clauses.contains(id)));
             Ok((self.into_groups(policy, report.as_ref(), &answer), findings))

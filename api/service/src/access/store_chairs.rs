@@ -175,7 +175,7 @@ fn in_the_chair(
     let (_, panel, declared, on) = sitting;
     let (panel, on) = (panel.as_str(), *on);
     let chairs = |it: &&Attendance| {
-        posts.seats(panel, declared.as_deref(), it) && !has_lapsed(it, (panel, on), terms)
+        posts.seats(panel, declared.as_deref(), it) && !has_lapsed(it, panel, on, terms)
     };
     let named = distinct(list.iter().filter(chairs).filter_map(|it| it.person_ref.clone()));
     let is_absent = |person: &String| {

@@ -388,7 +388,7 @@ impl Rows {
             let item = item.map_or(std::slice::from_ref(id), Vec::as_slice);
             let hears = |entry: &Attendance| entry.booking_id.is_none_or(|it| item.contains(&it));
             for entry in list.iter().filter(|it| it.person_ref.is_some() && hears(it)) {
-                if has_lapsed(entry, (panel.as_str(), *held_on), &self.terms) {
+                if has_lapsed(entry, panel.as_str(), *held_on, &self.terms) {
                     continue;
                 }
                 let is_for_other_child = entry.booking_id.is_some_and(|it| it != *id);

@@ -52,7 +52,7 @@ impl Term {
 /// Whether an attendance entry is for a term that ended before the day of the sitting, and the person has no other term on that
 /// panel. Such an entry gives no access.
 #[must_use]
-pub fn has_lapsed(entry: &Attendance, (panel, day): (&str, NaiveDate), terms: &[Term]) -> bool {
+pub fn has_lapsed(entry: &Attendance, panel: &str, day: NaiveDate, terms: &[Term]) -> bool {
     let member = entry.member_id();
     let is_own =
         |it: &Term| member == Some(it.id) || (it.person.is_some() && it.person == entry.person_ref);

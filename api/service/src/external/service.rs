@@ -37,10 +37,11 @@ pub async fn find<K>(
 pub async fn claim_in_txn(
     tx: &mut Tx,
     caller: &Caller,
-    of: (ReferredKind, AnyId),
+    kind: ReferredKind,
+    record: AnyId,
     refs: &[ExternalRef],
 ) -> Result<(), ServiceError> {
-    claim_together_in_txn(tx, caller, of.0, &[(of.1, refs)]).await
+    claim_together_in_txn(tx, caller, kind, &[(record, refs)]).await
 }
 
 /// Like [`claim_in_txn`] for several records, which may swap ids with each other. Each id keeps the day of its last sync.
@@ -86,7 +87,7 @@ async fn assign_ids(
             external_ref_release_in_txn(tx, &caller.council, kind, key).await?;
         }
         let created = match had(key) {
-            true => external_ref_create_in_txn(tx, &caller.council, (kind, record), key)
+            true => external_ref_create_in_txn(tx, &caller.council, kind, record, key)
                 .await
                 .map(|()| true),
             false => {

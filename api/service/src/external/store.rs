@@ -44,7 +44,8 @@ macro_rules! with_id {
 pub async fn external_ref_create_in_txn(
     tx: &mut Tx,
     council: &CouncilCode,
-    (kind, record): (ReferredKind, AnyId),
+    kind: ReferredKind,
+    record: AnyId,
     key: &ExternalRef,
 ) -> Result<(), StoreError> {
     let row = (
@@ -141,7 +142,8 @@ pub async fn external_ref_find(
 pub async fn external_ref_list(
     conn: &mut Conn,
     council: &CouncilCode,
-    (kind, system): (ReferredKind, &str),
+    kind: ReferredKind,
+    system: &str,
     sent: &[String],
 ) -> Result<Vec<(String, AnyId)>, StoreError> {
     let read: Vec<&str> = sent.iter().map(|it| identifier::id(it)).unique().collect();

@@ -137,8 +137,7 @@ async fn by_ids(
 ) -> Result<(), StoreError> {
     let sent = found.iter().flat_map(|it| [&it.ids.own].into_iter().chain(&it.ids.former));
     let sent: Vec<String> = sent.map(|it| it.id.clone()).collect();
-    let rows =
-        external_ref_list(conn, &caller.council, (ReferredKind::Case, system), &sent).await?;
+    let rows = external_ref_list(conn, &caller.council, ReferredKind::Case, system, &sent).await?;
     let wanted: Vec<CaseId> = rows.iter().map(|(_, id)| CaseId::from(*id.as_uuid())).collect();
     let cases = case_list_by_ids(conn, &caller.council, &wanted).await?;
     let cases: HashMap<_, Case> = cases.into_iter().map(|it| (it.id.untyped(), it)).collect();
