@@ -118,11 +118,12 @@ pub struct PlacedBooking {
 }
 
 /// Lists the active bookings (`listed` or `removed_from_list`) with their sittings, oldest first.
-/// Only the filter's case and sitting are used.
+/// Only the filter's case and sitting are used. With `only`, the bookings of other cases are left out.
 pub async fn booking_list_placed(
     conn: &mut Conn,
     council: &CouncilCode,
     filter: &BookingFilter,
+    only: Option<&[CaseId]>,
     after: Option<BookingId>,
     limit: i64,
 ) -> Result<Vec<PlacedBooking>, StoreError> {
@@ -141,6 +142,7 @@ pub async fn booking_list_placed(
             .into_boxed::<Db>()
             .filter_some(filter.case_id, |id| bookings::case_id.eq(id))
             .filter_some(filter.sitting_id, |id| bookings::sitting_id.eq(id))
+            .filter_some(only, |ids| bookings::case_id.eq_any(ids))
             .filter_some(after, |id| bookings::id.gt(id))
     )?;
     let placed = |(BookingRow(booking), panel, held_on)| PlacedBooking { booking, panel, held_on };

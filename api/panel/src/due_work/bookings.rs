@@ -10,7 +10,7 @@ use permanence_store::ids::{BookingId, CaseId};
 use permanence_store::{CaseScope, StoreError};
 
 use super::memory::{PerCase, is_final, keep_final};
-use super::{Done, Extent, OnlyCases, closed, is_among};
+use super::{Done, Extent, closed};
 use crate::bookings::additions::unchanged_in_txn;
 use crate::bookings::due::{assess, carry_out_in_txn};
 use crate::bookings::item::Item;
@@ -52,11 +52,11 @@ pub(crate) async fn settled_item(
     }
 }
 
-/// Does the due work of the bookings that match the filter's case and sitting.
+/// Does the due work of the bookings that match the filter's case and sitting. With `only`, other cases are left out.
 pub(super) async fn settle(
     context: &CouncilContext,
     filter: &BookingFilter,
-    only: OnlyCases<'_>,
+    only: Option<&[CaseId]>,
     as_of: NaiveDate,
     extent: Extent,
 ) -> Result<Done, ServiceError> {
@@ -68,14 +68,13 @@ pub(super) async fn settle(
     let mut after: Option<BookingId> = None;
     let mut memory = None;
     loop {
-        let filter = filter.clone();
+        let (filter, only) = (filter.clone(), only.map(<[_]>::to_vec));
         let read = context.work().list(async move |conn, caller| {
-            booking_list_placed(conn, &caller.council, &filter, after, PAGE).await
+            booking_list_placed(conn, &caller.council, &filter, only.as_deref(), after, PAGE).await
         });
         let mut page = read.await?;
         let full = i64::try_from(page.len()).is_ok_and(|count| count == PAGE);
         after = page.last().map(|placed| placed.booking.id);
-        page.retain(|it| is_among(only, Some(it.booking.case_id)));
         page.retain(|it| may_be_due(context, &it.booking, &it.panel, it.held_on, as_of, extent));
         if page.is_empty() && !full {
             return Ok(done);

@@ -17,7 +17,7 @@ use super::store::panels_sitting_from;
 use crate::members::record::{MemberFilter, PanelMember};
 use crate::members::store::panel_member_list;
 use crate::panel_file::record::{FilePart, PanelFile};
-use crate::tasks::engine::{self, Lock, own_work};
+use crate::tasks::engine::{self, Lock, Tally};
 use crate::tasks::record::{Verdict, WantedTask};
 use crate::tasks::service::{Draft, Origin};
 use crate::tasks::store::actions_with_code;
@@ -59,9 +59,9 @@ fn vacancy(
     (since < Some(today)).then_some(Vacancy { since })
 }
 
-pub(super) async fn settle(context: &CouncilContext) -> Result<(), ServiceError> {
+pub(super) async fn settle(context: &CouncilContext) -> Result<Tally, ServiceError> {
     let (today, council) = (context.services.today(), &context.caller.council);
-    let Ok(policy) = context.policy(today) else { return Ok(()) };
+    let Ok(policy) = context.policy(today) else { return Ok(Tally::default()) };
     let posts = ChairPosts::of(policy);
     let panels = async |conn: &mut Conn| panels_sitting_from(conn, council, today).await;
     let tasks = async |conn: &mut Conn| actions_with_code(conn, council, APPOINT_CHAIR).await;
@@ -79,7 +79,9 @@ pub(super) async fn settle(context: &CouncilContext) -> Result<(), ServiceError>
     }
     let mut plan = engine::plan(tasks, context.services.now());
     plan.want(&wanted, |_| Some(Verdict::Complete { on: today, by: SERVER.to_owned() }));
-    engine::settle(own_work(context), Lock::Claims(today), plan.changes()).await.map(drop)
+    let mut tally = Tally::default();
+    tally.settle(context, Lock::Claims(today), plan).await?;
+    Ok(tally)
 }
 
 /// The task for one panel. `last` is the last day in office of its last chair.

@@ -18,13 +18,14 @@ use permanence_store::ids::SittingId;
 use serde_json::json;
 
 use super::store::sittings_with_open_minutes;
+use super::unchanged::{CouncilWork, unless_unchanged};
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::minutes::record::MinutesStatus;
 use crate::panel_file::record::{FilePart, PanelFile};
 use crate::sittings::record::{Sitting, SittingFilter, SittingPage, SittingStatus};
 use crate::sittings::store::sitting_list;
 use crate::tasks::distribution::recipients;
-use crate::tasks::engine::{self, Lock, own_work};
+use crate::tasks::engine::{self, Lock, Tally};
 use crate::tasks::minutes_steps::{MinutesProgress, MinutesStep, revision_of};
 use crate::tasks::record::TaskDetails;
 use crate::tasks::record::{FollowUpKind, Plan, Task, Verdict, joined};
@@ -43,6 +44,18 @@ pub(super) async fn update_tasks(
     only: Option<SittingId>,
 ) -> Result<(), ServiceError> {
     let today = context.services.today();
+    let work = Box::pin(settle(context, only, today));
+    match only {
+        Some(_) => work.await.map(drop),
+        None => unless_unchanged(context, CouncilWork::Minutes, today, work).await.map(drop),
+    }
+}
+
+async fn settle(
+    context: &CouncilContext,
+    only: Option<SittingId>,
+    today: NaiveDate,
+) -> Result<Tally, ServiceError> {
     let filter = SittingFilter {
         to: Some(today),
         status: vec![SittingStatus::Held],
@@ -74,6 +87,7 @@ pub(super) async fn update_tasks(
         file.sittings.values().filter(is_in_question).map(|it| it.id).collect();
     let agendas = (!asked.is_empty()).then_some(FilePart::Agendas);
     let file = file.for_sittings(asked.clone()).read(context, agendas).await?;
+    let mut tally = Tally::default();
     for (id, sitting) in &file.sittings {
         let progress = MinutesProgress::in_file(&file, *id);
         let required = match asked.contains(id) {
@@ -83,9 +97,9 @@ pub(super) async fn update_tasks(
         let own = progress.tasks.iter().filter(|it| MinutesStep::of(it).is_some()).cloned();
         let mut plan = engine::plan(own, context.services.now());
         decide(context.policy(sitting.held_on)?, *id, &progress, required, &mut plan);
-        engine::settle(own_work(context), Lock::Minutes(*id, progress), plan.changes()).await?;
+        tally.settle(context, Lock::Minutes(*id, progress), plan).await?;
     }
-    Ok(())
+    Ok(tally)
 }
 
 /// Plans the task for the next step of a sitting's minutes, and ends the tasks for other steps.

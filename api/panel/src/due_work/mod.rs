@@ -18,6 +18,7 @@ mod status;
 pub(crate) mod store;
 mod syncs;
 pub mod trackers;
+mod unchanged;
 
 use chrono::NaiveDate;
 use futures_util::future::LocalBoxFuture;
@@ -27,6 +28,7 @@ use permanence_store::CaseScope;
 use permanence_store::ids::{BookingId, CaseId, SittingId};
 use permanence_store::of_cases::distinct;
 
+use self::unchanged::{CouncilWork, unless_unchanged};
 use crate::bookings::item::Item;
 use crate::bookings::judgement::Judgement;
 use crate::bookings::record::BookingFilter;
@@ -85,16 +87,22 @@ pub fn catch_up<'a>(
             Extent::Status | Extent::All => context.services.today(),
         };
         let (case_id, sitting_id) = match about {
-            About::Council if extent == Extent::Status => return status::update(context).await,
             About::Council => (None, None),
             About::Case(id) => (Some(id), None),
             About::Sitting(id) => (None, Some(id)),
             About::Bookings(filter) => (filter.case_id, filter.sitting_id),
             About::FollowUps(filter) => (filter.case_id, filter.sitting_id),
         };
-        let filter = BookingFilter { case_id, sitting_id, ..BookingFilter::default() };
-        closed::defer_all(context, &filter).await?;
-        let mut done = bookings::settle(context, &filter, None, as_of, extent).await?;
+        let mut done = match (case_id, sitting_id, extent) {
+            (None, None, Extent::Status | Extent::All) => {
+                Box::pin(status::update(context, extent)).await?
+            }
+            _ => {
+                let filter = BookingFilter { case_id, sitting_id, ..BookingFilter::default() };
+                closed::defer_all(context, &filter).await?;
+                bookings::settle(context, &filter, None, as_of, extent).await?
+            }
+        };
         // One case's tasks are updated even for `Extent::Status`, because its completed tasks are among its facts.
         if extent != Extent::Status || matches!(about, About::Case(_)) {
             children::update_tasks(context, case_id.map(|id| vec![id])).await?;
@@ -107,21 +115,40 @@ pub fn catch_up<'a>(
                 About::FollowUps(filter) => filter.clone(),
                 _ => TaskFilter { case_id, sitting_id, ..TaskFilter::default() },
             };
-            let of_council = case_id.is_none()
-                && sitting_id.is_none()
-                && filter.booking_id.is_none()
-                && filter.decision_id.is_none();
-            if of_council && (context.caller.scope.all || context.caller.access.chairs(None)) {
-                Box::pin(trackers::update_trackers(context, None)).await?;
-                crate::duties::actions::settle(context, as_of).await?;
-                Box::pin(syncs::settle(context)).await?;
-                Box::pin(chairs::settle(context)).await?;
-                Box::pin(restrictions::settle(context)).await?;
+            if filter.is_of_whole_council()
+                && (context.caller.scope.all || context.caller.access.chairs(None))
+            {
+                Box::pin(update_council_tasks(context, as_of)).await?;
             }
-            done.overdue = overdue::notify(context, &filter, None, as_of).await?;
+            done.overdue = overdue::notify(context, &filter, as_of).await?;
         }
         Ok(done)
     })
+}
+
+/// Updates the trackers, and the tasks that belong to no child and no sitting.
+async fn update_council_tasks(
+    context: &CouncilContext,
+    as_of: NaiveDate,
+) -> Result<(), ServiceError> {
+    let today = context.services.today();
+    Box::pin(trackers::update_trackers(context, None)).await?;
+    update_duties(context, as_of).await?;
+    // This is never skipped, because a sync can confirm a child without an audit event.
+    Box::pin(syncs::settle(context)).await?;
+    unless_unchanged(context, CouncilWork::Chairs, today, Box::pin(chairs::settle(context)))
+        .await?;
+    let work = Box::pin(restrictions::settle(context));
+    unless_unchanged(context, CouncilWork::Restrictions, today, work).await.map(drop)
+}
+
+/// Updates the tasks for the council's repeating duties.
+pub(crate) async fn update_duties(
+    context: &CouncilContext,
+    as_of: NaiveDate,
+) -> Result<(), ServiceError> {
+    let work = Box::pin(crate::duties::actions::settle(context, as_of));
+    unless_unchanged(context, CouncilWork::Duties, as_of, work).await.map(drop)
 }
 
 /// Does the due work that a list of tasks within these scopes can show, so that a social worker does not wait for the whole council.
@@ -137,7 +164,7 @@ pub(crate) async fn catch_up_within(
         return catch_up(context, About::FollowUps(filter), Extent::All).await.map(drop);
     }
     // The removal of another child can give one of these a place.
-    status::update(context).await?;
+    status::update(context, Extent::Status).await?;
     let read = context.work().list(async move |conn, caller| {
         let mut ids = Vec::new();
         for scope in &scopes {
@@ -149,15 +176,8 @@ pub(crate) async fn catch_up_within(
     bookings::settle(context, &BookingFilter::default(), Some(&ids), today, Extent::All).await?;
     children::update_tasks(context, Some(ids.clone())).await?;
     minutes::update_tasks(context, filter.sitting_id).await?;
-    overdue::notify(context, filter, Some(&ids), today).await.map(drop)
-}
-
-/// The cases to which due work is limited, sorted by id; `None` for all cases.
-type OnlyCases<'a> = Option<&'a [CaseId]>;
-
-/// Whether a record's case is among `only`. A record without a case always counts.
-fn is_among(only: OnlyCases<'_>, case: Option<CaseId>) -> bool {
-    only.zip(case).is_none_or(|(ids, id)| ids.binary_search(&id).is_ok())
+    let filter = TaskFilter { only_cases: Some(ids), ..filter.clone() };
+    overdue::notify(context, &filter, today).await.map(drop)
 }
 
 /// Updates the tasks of a case, or of a sitting's minutes, after a stored change. The change stands if this fails, and the next

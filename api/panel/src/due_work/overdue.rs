@@ -9,8 +9,8 @@ use permanence_store::ids::{BookingId, TaskId};
 use permanence_store::{CaseScope, Conn, StoreError};
 
 use super::store::notices_about;
-use super::{OnlyCases, is_among};
-use crate::tasks::engine::{self, Lock, own_work};
+use super::unchanged::{CouncilWork, unless_unchanged};
+use crate::tasks::engine::{self, Lock, Tally, own_work};
 use crate::tasks::record::{ABOUT_ACCESS, Cause, TASKS, Task, TaskFilter, TaskState, WantedTask};
 use crate::tasks::siblings::without_twins;
 use crate::tasks::stand_ins::{MinutesOf, without_covered_reviews, without_duplicate_minutes};
@@ -25,19 +25,37 @@ const PAGE: i64 = 200;
 pub(super) async fn notify(
     context: &CouncilContext,
     about: &TaskFilter,
-    only: OnlyCases<'_>,
     as_of: NaiveDate,
 ) -> Result<usize, ServiceError> {
+    let work = Box::pin(async {
+        let mut tally = Tally::default();
+        chase(context, about, as_of, &mut tally).await?;
+        remind(context, about, as_of, &mut tally).await?;
+        Ok(tally)
+    });
+    match about.is_of_whole_council() {
+        true => unless_unchanged(context, CouncilWork::OverdueNotices, as_of, work).await,
+        false => Ok(work.await?.created),
+    }
+}
+
+/// Creates the notices for the tasks that are overdue.
+async fn chase(
+    context: &CouncilContext,
+    about: &TaskFilter,
+    as_of: NaiveDate,
+    tally: &mut Tally,
+) -> Result<(), ServiceError> {
     let TaskFilter { case_id, booking_id, sitting_id, decision_id, .. } = *about;
     let late = TaskFilter {
         case_id,
         booking_id,
         sitting_id,
         decision_id,
+        only_cases: about.only_cases.clone(),
         overdue_on: Some(as_of),
         ..TaskFilter::default()
     };
-    let mut made = 0;
     for kinds in about.read_together(&TASKS) {
         let mut after: Option<(NaiveDate, TaskId)> = None;
         loop {
@@ -47,9 +65,8 @@ pub(super) async fn notify(
                     (CaseScope::all(), TaskPage { after: after.as_ref(), limit: PAGE });
                 task_list_of_kinds(conn, &caller.council, &all, &kinds, &filter, rows).await
             });
-            let mut page = read.await?;
+            let page = read.await?;
             after = last_if_full(&page).map(|last| (last.due_key, last.id));
-            page.retain(|it| is_among(only, it.case_id));
             let read = own_work(context).list(async move |conn, caller| {
                 let page =
                     without_duplicate_minutes(conn, caller, None, page, MinutesOf::Sitting).await?;
@@ -57,14 +74,14 @@ pub(super) async fn notify(
                 without_twins(conn, caller, page).await
             });
             let tasks = read.await?.into_iter().filter(|it| is_chased(it, about));
-            made += create(context, tasks.filter_map(|it| overdue(&it, as_of)).collect(), as_of)
-                .await?;
+            let wanted = tasks.filter_map(|it| overdue(&it, as_of)).collect();
+            create(context, wanted, as_of, tally).await?;
             if after.is_none() {
                 break;
             }
         }
     }
-    Ok(made + remind(context, about, only, as_of).await?)
+    Ok(())
 }
 
 /// Whether an overdue task gets a notice.
@@ -82,10 +99,10 @@ fn is_chased(task: &Task, about: &TaskFilter) -> bool {
 async fn remind(
     context: &CouncilContext,
     about: &TaskFilter,
-    only: OnlyCases<'_>,
     as_of: NaiveDate,
-) -> Result<usize, ServiceError> {
-    let (mut made, mut after) = (0, None);
+    tally: &mut Tally,
+) -> Result<(), ServiceError> {
+    let mut after = None;
     loop {
         let about = about.clone();
         let read = context.work().list(async move |conn, caller| {
@@ -93,11 +110,10 @@ async fn remind(
         });
         let page = read.await?;
         after = last_if_full(&page).map(|last| last.id);
-        let tasks = page.into_iter().filter(|it| is_among(only, it.case_id));
-        made +=
-            create(context, tasks.filter_map(|it| reminder(&it, as_of)).collect(), as_of).await?;
+        let wanted = page.iter().filter_map(|it| reminder(it, as_of)).collect();
+        create(context, wanted, as_of, tally).await?;
         if after.is_none() {
-            return Ok(made);
+            return Ok(());
         }
     }
 }
@@ -118,16 +134,17 @@ pub(super) async fn notify_of_booking(
         return Ok(());
     }
     let filter = TaskFilter { booking_id: Some(id), ..TaskFilter::default() };
-    notify(context, &filter, None, today).await.map(drop)
+    notify(context, &filter, today).await.map(drop)
 }
 
 async fn create(
     context: &CouncilContext,
     wanted: Vec<WantedTask>,
     as_of: NaiveDate,
-) -> Result<usize, ServiceError> {
+    tally: &mut Tally,
+) -> Result<(), ServiceError> {
     if wanted.is_empty() {
-        return Ok(0);
+        return Ok(());
     }
     let read = context.work().list(async move |conn, caller| {
         Ok::<_, StoreError>((notices_about(conn, &caller.council, &wanted).await?, wanted))
@@ -135,7 +152,7 @@ async fn create(
     let (stored, wanted) = read.await?;
     let mut plan = engine::plan(stored, context.services.now());
     plan.want(&wanted, |_| None);
-    engine::settle(own_work(context), Lock::Claims(as_of), plan.changes()).await
+    tally.settle(context, Lock::Claims(as_of), plan).await
 }
 
 fn last_if_full(page: &[Task]) -> Option<&Task> {

@@ -13,7 +13,7 @@ use permanence_service::rights::Role;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::{Conn, StoreError};
 
-use crate::tasks::engine::{self, Lock, own_work};
+use crate::tasks::engine::{self, Lock, Tally};
 use crate::tasks::record::{CHECK_IMPORTED, CHECK_WAITING, Verdict, WantedTask};
 use crate::tasks::service::{Draft, Origin};
 use crate::tasks::store::actions_with_code;
@@ -23,7 +23,7 @@ use crate::tasks::store::actions_with_code;
 const WAIT: Days = Days::new(3);
 
 /// Creates the tasks, and completes each one whose cases are all unrestricted again.
-pub(super) async fn settle(context: &CouncilContext) -> Result<(), ServiceError> {
+pub(super) async fn settle(context: &CouncilContext) -> Result<Tally, ServiceError> {
     let (council, today) = (&context.caller.council, context.services.today());
     let cases = async |conn: &mut Conn| restricted_by_imports(conn, council).await;
     let tasks = async |conn: &mut Conn| {
@@ -36,7 +36,9 @@ pub(super) async fn settle(context: &CouncilContext) -> Result<(), ServiceError>
     wanted.extend(waiting(&cases, today));
     let mut plan = engine::plan(tasks, context.services.now());
     plan.want(&wanted, |_| Some(Verdict::Complete { on: today, by: SERVER.to_owned() }));
-    engine::settle(own_work(context), Lock::Claims(today), plan.changes()).await.map(drop)
+    let mut tally = Tally::default();
+    tally.settle(context, Lock::Claims(today), plan).await?;
+    Ok(tally)
 }
 
 fn waiting(cases: &[Case], today: NaiveDate) -> Option<WantedTask> {

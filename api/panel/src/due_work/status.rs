@@ -1,4 +1,4 @@
-//! Keeps the status of all bookings of a council up to date. After the first time on a day, it looks only at the cases that
+//! Keeps the status and the notices of all bookings of a council up to date. After the first time on a day, it looks only at the cases that
 //! changed, so a list of the whole council does not read every booking again.
 
 use chrono::NaiveDate;
@@ -17,13 +17,20 @@ use crate::bookings::record::BookingFilter;
 const FEW: usize = 10;
 
 /// The day and the position in the audit log at which a council last had no due work left.
-#[derive(Default)]
-struct LastCompleted(Lock<Option<(NaiveDate, Mark)>>);
+type Completion = Lock<Option<(NaiveDate, Mark)>>;
 
-pub(super) async fn update(context: &CouncilContext) -> Result<Done, ServiceError> {
+#[derive(Default)]
+struct LastCompleted {
+    status: Completion,
+    with_notices: Completion,
+}
+
+/// Does today's due work of all bookings.
+pub(super) async fn update(context: &CouncilContext, extent: Extent) -> Result<Done, ServiceError> {
     let today = context.services.today();
-    let reached = context.services.kept.of::<LastCompleted>(&context.caller.council);
-    let last = reached.0.lock().await.clone().filter(|(day, _)| *day == today);
+    let kept = context.services.kept.of::<LastCompleted>(&context.caller.council);
+    let reached = if extent == Extent::Status { &kept.status } else { &kept.with_notices };
+    let last = reached.lock().await.clone().filter(|(day, _)| *day == today);
     let read = context.work().list(async move |conn, caller| {
         let since = last.as_ref().map(|(_, last)| last.seq);
         let mut mark = changes_since(conn, &caller.council, since, Cache::Bookings).await?;
@@ -52,13 +59,13 @@ pub(super) async fn update(context: &CouncilContext) -> Result<Done, ServiceErro
     }
     let mut done = Done::default();
     for case_id in filters {
-        let more = bookings::settle(context, &of(case_id), None, today, Extent::Status).await?;
+        let more = bookings::settle(context, &of(case_id), None, today, extent).await?;
         done.notices.extend(more.notices);
         done.removals += more.removals;
         done.left += more.left;
     }
     if done.left == 0 {
-        *reached.0.lock().await = Some((today, mark));
+        *reached.lock().await = Some((today, mark));
     }
     Ok(done)
 }

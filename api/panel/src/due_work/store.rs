@@ -9,7 +9,7 @@ use diesel::sql_types::Bool;
 use permanence_core::CouncilCode;
 use permanence_store::ids::{BookingId, CaseId, SittingId};
 use permanence_store::of_cases::distinct;
-use permanence_store::schema::{bookings, cases, follow_ups, sittings};
+use permanence_store::schema::{audit_events, audit_heads, bookings, cases, follow_ups, sittings};
 use permanence_store::{
     CaseScope, Conn, Filters as _, Moment, Prepared, Row as _, StoreError, load, of_cases,
     within_scope,
@@ -25,6 +25,33 @@ use crate::tasks::store::TaskRow;
 
 /// The day and the status of a sitting.
 pub(crate) type SittingDay = (NaiveDate, SittingStatus);
+
+/// The position of the last event in the council's audit log.
+pub(super) async fn audit_position(
+    conn: &mut Conn,
+    council: &CouncilCode,
+) -> Result<i64, StoreError> {
+    let head = audit_heads::table.find(council.as_str()).select(audit_heads::seq);
+    let rows: Vec<i64> = load!(conn, head)?;
+    Ok(rows.first().copied().unwrap_or_default())
+}
+
+/// Whether any record has changed after a position in the audit log. The event of a read has no document.
+pub(super) async fn has_changes_after(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    position: i64,
+) -> Result<bool, StoreError> {
+    let first = audit_events::table
+        .filter(audit_events::council.eq(council.as_str()))
+        .filter(audit_events::seq.gt(position))
+        .filter(audit_events::document.is_not_null())
+        .order(audit_events::seq.asc())
+        .select(audit_events::seq)
+        .limit(1);
+    let rows: Vec<i64> = load!(conn, first)?;
+    Ok(!rows.is_empty())
+}
 
 /// The ids of all cases of the council.
 pub(super) async fn case_ids(

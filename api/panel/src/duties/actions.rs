@@ -7,22 +7,25 @@ use permanence_core::tasks::duties::Records;
 use permanence_service::{CouncilContext, ServiceError};
 
 use super::done::Evidence;
-use crate::tasks::engine::{self, Lock, own_work};
+use crate::tasks::engine::{self, Lock, Tally};
 
 /// Periods that ended longer ago get no action: it is too late to do their duties.
 const LOOK_BACK: Months = Months::new(12);
 
 /// Updates the tasks for the council's duties as of a day.
-pub(crate) async fn settle(context: &CouncilContext, as_of: NaiveDate) -> Result<(), ServiceError> {
-    let policy = context.policy(as_of)?;
+pub(crate) async fn settle(
+    context: &CouncilContext,
+    as_of: NaiveDate,
+) -> Result<Tally, ServiceError> {
+    let (policy, mut tally) = (context.policy(as_of)?, Tally::default());
     if policy.rulebook.duties.is_empty() {
-        return Ok(());
+        return Ok(tally);
     }
     let since = as_of.checked_sub_months(LOOK_BACK).unwrap_or(as_of);
     // A period that ends within `LOOK_BACK` can have begun a year earlier, so older records are needed too.
     let evidence = since.checked_sub_months(LOOK_BACK).unwrap_or(since);
     let evidence = Evidence::load(context, policy, evidence).await?;
-    let Some(began_on) = evidence.began_on else { return Ok(()) };
+    let Some(began_on) = evidence.began_on else { return Ok(tally) };
     let settings = context.council.ask(as_of, Facts::default()).question.facts;
     let start = settings.date(ProcessStep::TRACKED_FROM).map_or(began_on, |day| day.max(began_on));
     let today = context.services.today();
@@ -36,7 +39,7 @@ pub(crate) async fn settle(context: &CouncilContext, as_of: NaiveDate) -> Result
         };
         let mut plan = engine::plan(evidence.actions_of(duty).cloned(), context.services.now());
         records.follow(&mut plan, today);
-        engine::settle(own_work(context), Lock::Claims(today), plan.changes()).await?;
+        tally.settle(context, Lock::Claims(today), plan).await?;
     }
-    Ok(())
+    Ok(tally)
 }

@@ -35,8 +35,6 @@ pub(crate) enum FilePart {
     Recommendations,
     /// Who may see the cases at this time.
     Guards(DateTime<Utc>),
-    /// Who may see each case of the whole council at this time.
-    AllGuards(DateTime<Utc>),
     /// The posts and seats that give access to the cases.
     Claims(NaiveDate),
     /// The sittings, and those of the bookings and tasks that are loaded.

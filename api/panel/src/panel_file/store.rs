@@ -8,7 +8,6 @@ use itertools::Itertools as _;
 use permanence_cases::store::case_list_by_ids;
 use permanence_core::CouncilCode;
 use permanence_core::panel::DecisionDetails;
-use permanence_service::access::readers::all_guards;
 use permanence_service::access::store_claims::claims_on_cases;
 use permanence_service::access::store_readers::guards;
 use permanence_service::records::RecordIds;
@@ -100,7 +99,6 @@ impl PanelFile {
                 self.recommendations = recommendations(conn, council, cases).await?;
             }
             FilePart::Guards(now) => self.guards = guards(conn, council, cases, now).await?,
-            FilePart::AllGuards(now) => self.guards = all_guards(conn, council, now).await?,
             FilePart::Claims(as_of) => {
                 let all = claims_on_cases(conn, council, cases, as_of).await?;
                 self.claims = all.into_iter().into_group_map_by(|it| it.case_id);

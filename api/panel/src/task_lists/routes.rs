@@ -146,8 +146,8 @@ async fn list_tasks(
         );
     }
     let completes_all = context.caller.rights.has(Right::ActionsWrite);
-    let owner = match query.mine || !completes_all {
-        true => Some(Owner::of(&context).await?),
+    let mut owner = match query.mine || !completes_all {
+        true => Some(Owner::for_list(&context).await?),
         false => None,
     };
     let due_before = query.due_to.and_then(|day| day.succ_opt());
@@ -166,7 +166,7 @@ async fn list_tasks(
         today,
         assignee: query.assignee_id.map(Into::into),
         overdue_on: due_before.into_iter().chain(query.overdue.then_some(today)).min(),
-        whose: None,
+        ..TaskFilter::default()
     };
     let manager = who.if_permitted::<scope::AccessManage>().await?;
     let grants_access = manager.is_some();
@@ -184,13 +184,16 @@ async fn list_tasks(
         asked_by: query.asked.then(|| context.caller.actor.id.clone()),
     };
     let options = service::ListOptions {
-        owner: owner.as_ref().filter(|_| query.mine),
+        owner: owner.as_mut().filter(|_| query.mine),
         holder,
         managed: manager.map(|it| it.scope_of(Right::AccessManage)),
         kinds: &query.kind,
         narrowing,
     };
     let (found, next) = service::list_of(&context, options, filter, after, query.limit).await?;
+    if let Some(owner) = &mut owner {
+        owner.load_cases(&context, found.iter().map(|it| &it.follow_up)).await?;
+    }
     let (views, waiting) = TaskView::all(&context, &found, owner.as_ref(), grants_access).await?;
     // A ratification that only waits for its sitting is left off personal lists, because no one can act on it today.
     let shown = views.into_iter().filter(|it| !query.mine || !waiting.contains(&it.id.into()));

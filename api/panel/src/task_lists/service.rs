@@ -14,8 +14,7 @@ use permanence_store::CaseScope;
 use permanence_store::StoreError;
 use permanence_store::ids::{CaseId, TaskId};
 
-use crate::due_work::catch_up_within;
-use crate::duties;
+use crate::due_work::{catch_up_within, update_duties};
 use crate::tasks::of_council::PostHolder;
 use crate::tasks::owner::Owner;
 use crate::tasks::record::{
@@ -66,9 +65,9 @@ impl Narrowing {
 }
 
 /// What a caller's list of tasks depends on, besides its filter.
-pub(super) struct ListOptions<'a> {
+pub(super) struct ListOptions<'a, 'c> {
     /// If set, only this person's own tasks are listed.
-    pub owner: Option<&'a Owner<'a>>,
+    pub owner: Option<&'a mut Owner<'c>>,
     /// The caller's posts, if they get the council's tasks only by those.
     pub holder: Option<PostHolder>,
     /// The cases to which the caller can give access.
@@ -107,7 +106,7 @@ pub async fn list_as_stored(
 /// As [`list`], with all the options of the operation `listTasks`. A filter without a status lists the open tasks.
 pub(super) async fn list_of(
     context: &CouncilContext,
-    ListOptions { owner, holder, managed, kinds, narrowing }: ListOptions<'_>,
+    ListOptions { owner, holder, managed, kinds, narrowing }: ListOptions<'_, '_>,
     filter: TaskFilter,
     after: Option<TaskCursor>,
     limit: u16,
@@ -116,7 +115,7 @@ pub(super) async fn list_of(
     let today = context.services.today();
     let mut all = context.policy(today)?.rulebook.duties.iter();
     if holder.as_ref().is_some_and(|me| all.any(|it| me.holds(&it.responsible))) {
-        Box::pin(duties::actions::settle(context, today)).await?;
+        update_duties(context, today).await?;
     }
     catch_up_within(context, &filter, scopes).await?;
     let selection = Selection { holder, narrowing, ..Selection::new(managed, kinds, filter) };
@@ -143,24 +142,21 @@ pub(super) async fn about_access(
 
 async fn selected(
     context: &CouncilContext,
-    owner: Option<&Owner<'_>>,
+    mut owner: Option<&mut Owner<'_>>,
     selection: &Selection,
     mut after: Option<TaskCursor>,
     limit: u16,
 ) -> Result<(Vec<ListedTask>, Option<TaskCursor>), ServiceError> {
     let mut tasks: Vec<ListedTask> = Vec::new();
     loop {
-        let (found, next) =
+        let (mut found, next) =
             next_batch(context, selection.clone(), after, limit.max(MIN_READ)).await?;
-        let is_own = |listed: &ListedTask| {
-            owner.is_none_or(|owner| owner.has(&listed.follow_up, listed.case.as_ref()))
-        };
-        tasks.extend(
-            found
-                .into_iter()
-                .filter(|it| selection.narrowing.admits(it, &context.caller.scope.hidden))
-                .filter(is_own),
-        );
+        found.retain(|it| selection.narrowing.admits(it, &context.caller.scope.hidden));
+        if let Some(owner) = &mut owner {
+            owner.load_cases(context, found.iter().map(|it| &it.follow_up)).await?;
+            found.retain(|it| owner.has(&it.follow_up, it.case.as_ref()));
+        }
+        tasks.extend(found);
         after = next;
         if after.is_none() || tasks.len() > usize::from(limit) {
             return Ok(whole_page(tasks, limit, |it| (it.follow_up.due_key, it.follow_up.id)));

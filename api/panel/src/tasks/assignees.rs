@@ -13,7 +13,7 @@ use super::own::is_own;
 use super::owner::{Owner, TodoList};
 use super::record::Task;
 use super::staff::Staff;
-use crate::panel_file::record::{FilePart, PanelFile};
+use crate::panel_file::record::PanelFile;
 use crate::people::record::Person;
 use crate::people::store_users::roles_used;
 
@@ -32,8 +32,7 @@ pub(super) async fn colleagues(
     context: &CouncilContext,
     case: &Case,
 ) -> Result<Vec<Colleague>, ServiceError> {
-    let (file, guards) = (PanelFile::of_cases([case.id]), FilePart::Guards(context.services.now()));
-    let owner = Owner::without_accounts(context, file, guards).await?;
+    let owner = Owner::without_accounts(context, PanelFile::of_cases([case.id])).await?;
     let staff = owner.list().staff;
     let claims = staff.file.claims(case.id).iter();
     let named = claims.filter(|it| it.sitting_id.is_none() && it.holds_on(staff.today));

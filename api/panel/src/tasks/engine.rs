@@ -48,6 +48,30 @@ pub(crate) enum Lock {
     Mail,
 }
 
+/// What a run of due work has planned and written.
+#[derive(Debug, Default)]
+pub(crate) struct Tally {
+    /// Whether any plan differed from the stored tasks, even if it could not be written.
+    pub(crate) had_changes: bool,
+    /// Number of new tasks.
+    pub(crate) created: usize,
+}
+
+impl Tally {
+    /// Writes a plan with [`settle`], and counts the result.
+    pub(crate) async fn settle(
+        &mut self,
+        context: &CouncilContext,
+        lock: Lock,
+        plan: Plan,
+    ) -> Result<(), ServiceError> {
+        let changes = plan.changes();
+        self.had_changes |= !changes.is_empty();
+        self.created += settle(own_work(context), lock, changes).await?;
+        Ok(())
+    }
+}
+
 /// Starts a plan from the tasks that are stored.
 pub(crate) fn plan(stored: impl IntoIterator<Item = Task>, now: DateTime<Utc>) -> Plan {
     Plan::new(stored, now, TaskId::generate)

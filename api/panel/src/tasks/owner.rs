@@ -4,6 +4,8 @@
 //! A task belongs to its assignee and their cover, or else to the holders of its post.
 //! If none of them can do it, it falls to the panel administrator.
 
+use std::mem::take;
+
 use chrono::NaiveDate;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_core::Code;
@@ -11,11 +13,9 @@ use permanence_core::contract::code::{
     PANEL_ADMINISTRATOR, PANEL_CHAIR, SOCIAL_WORKER, TEAM_MANAGER,
 };
 use permanence_core::rulebook::Policy;
-use permanence_service::access::chairs::{THE_CHAIR, means_the_chair};
-use permanence_service::access::store_chairs::{BusinessOf, chairs as business};
-use permanence_service::rights::{Right, Role, reach};
+use permanence_service::access::chairs::means_the_chair;
+use permanence_service::rights::{Right, Role};
 use permanence_service::{CouncilContext, ServiceError};
-use permanence_store::StoreError;
 use permanence_store::ids::SittingId;
 use permanence_store::of_cases::distinct;
 
@@ -25,19 +25,18 @@ use super::of_council::{PostHolder, is_of_council};
 use super::own::is_own;
 use super::record::{ABOUT_TASKS, FollowUpKind, Task};
 use super::staff::{Accounts, Staff};
-use super::store::{cases_with_personal_tasks, sittings_with_tasks_for};
+use super::store_owner::cases_with_personal_tasks;
 use crate::panel_file::record::{FilePart, PanelFile};
-use crate::people::store_users::{people_without_account, roles_used};
 use crate::posts::chair::Chair;
 use crate::posts::holders::{Candidate, Fit, Holders, PostContext, cover_for, holders};
 
 /// The caller, with the records that decide which tasks are theirs.
 pub(crate) struct Owner<'a> {
-    policy: &'a Policy,
-    today: NaiveDate,
-    me: Candidate,
-    file: PanelFile,
-    accounts: Accounts,
+    pub(super) policy: &'a Policy,
+    pub(super) today: NaiveDate,
+    pub(super) me: Candidate,
+    pub(super) file: PanelFile,
+    pub(super) accounts: Accounts,
 }
 
 /// The to-do list of one person.
@@ -48,11 +47,34 @@ pub(crate) struct TodoList<'a> {
 }
 
 impl<'a> Owner<'a> {
-    /// Loads the records for all open tasks of the council.
-    pub(crate) async fn of(context: &'a CouncilContext) -> Result<Self, ServiceError> {
-        let ids = context.read(cases_with_personal_tasks).await?;
-        let guards = FilePart::AllGuards(context.services.now());
-        Self::load(context, PanelFile::of_cases(ids), guards, None).await
+    /// Loads the records for a list of tasks, except those of cases. Call [`Self::load_cases`] before asking about any task.
+    pub(crate) async fn for_list(context: &'a CouncilContext) -> Result<Self, ServiceError> {
+        Self::load(context, PanelFile::default(), None).await
+    }
+
+    /// Makes sure that the records of these tasks' cases are loaded. Those of other cases may be dropped.
+    pub(crate) async fn load_cases(
+        &mut self,
+        context: &CouncilContext,
+        tasks: impl Iterator<Item = &Task>,
+    ) -> Result<(), ServiceError> {
+        let ids = distinct(tasks.filter_map(|it| it.case_id));
+        if ids.iter().all(|id| self.file.case_ids().binary_search(id).is_ok()) {
+            return Ok(());
+        }
+        let (file, today, now) = (take(&mut self.file), self.today, context.services.now());
+        let read = context.work().list(async move |conn, caller| {
+            let council = &caller.council;
+            let personal = cases_with_personal_tasks(conn, council, Some(&ids)).await?;
+            let file =
+                file.for_cases(personal).load(conn, council, [FilePart::Claims(today)]).await?;
+            file.for_cases(ids).load(conn, council, [FilePart::Guards(now)]).await
+        });
+        self.file = read.await?;
+        if self.needs_accounts(context) {
+            self.accounts.without_administrator = self.without_administrator(context).await?;
+        }
+        Ok(())
     }
 
     /// Loads only the records that these tasks need.
@@ -64,7 +86,7 @@ impl<'a> Owner<'a> {
         let of_chair =
             tasks.iter().filter(|task| posts_of(task).any(|it| means_the_chair(it.as_str())));
         let sittings = of_chair.filter_map(|it| it.sitting_id).collect();
-        Self::load(context, file, FilePart::Guards(context.services.now()), Some(sittings)).await
+        Self::load(context, file, Some(sittings)).await
     }
 
     /// Loads the records that decide, for every recorded person, which tasks about a case are theirs.
@@ -73,9 +95,7 @@ impl<'a> Owner<'a> {
         case: &Case,
         sitting: Option<SittingId>,
     ) -> Result<Self, ServiceError> {
-        let (file, guards) =
-            (PanelFile::of_cases([case.id]), FilePart::Guards(context.services.now()));
-        let owner = Self::without_accounts(context, file, guards).await?;
+        let owner = Self::without_accounts(context, PanelFile::of_cases([case.id])).await?;
         owner.with_accounts(context, Some(Vec::from_iter(sitting)), true).await
     }
 
@@ -105,11 +125,10 @@ impl<'a> Owner<'a> {
     pub(super) async fn without_accounts(
         context: &'a CouncilContext,
         file: PanelFile,
-        guards: FilePart,
     ) -> Result<Self, ServiceError> {
-        let (today, claims) = (context.services.today(), context.services.today());
-        let file = file
-            .read(context, [guards, FilePart::Claims(claims), FilePart::Staff, FilePart::Terms]);
+        let (today, guards) = (context.services.today(), FilePart::Guards(context.services.now()));
+        let file =
+            file.read(context, [guards, FilePart::Claims(today), FilePart::Staff, FilePart::Terms]);
         let (file, policy) = (file.await?, context.policy(today)?);
         let me = Candidate::calling(&file, &context.caller);
         Ok(Self { policy, today, me, file, accounts: Accounts::default() })
@@ -120,91 +139,21 @@ impl<'a> Owner<'a> {
     async fn load(
         context: &'a CouncilContext,
         file: PanelFile,
-        guards: FilePart,
         sittings: Option<Vec<SittingId>>,
     ) -> Result<Self, ServiceError> {
-        let owner = Self::without_accounts(context, file, guards).await?;
+        let owner = Self::without_accounts(context, file).await?;
         let is_administrator = owner.list().is_administrator();
-        let may_chair =
-            context.caller.rights.has(Right::PanelDecide) || owner.list().holds(PANEL_CHAIR);
-        match is_administrator || may_chair {
+        match owner.needs_accounts(context) {
             true => owner.with_accounts(context, sittings, is_administrator).await,
             false => Ok(owner),
         }
     }
 
-    /// Adds who chaired the sittings. For an administrator, it also adds who has an account.
-    async fn with_accounts(
-        self,
-        context: &CouncilContext,
-        sittings: Option<Vec<SittingId>>,
-        is_administrator: bool,
-    ) -> Result<Self, ServiceError> {
-        let sittings = match sittings {
-            Some(own) => own,
-            None => {
-                let read = context.read(async |conn, council| {
-                    sittings_with_tasks_for(conn, council, &THE_CHAIR).await
-                });
-                read.await?
-            }
-        };
-        let file = self.file.for_sittings(sittings);
-        let file = file
-            .read(context, [FilePart::Sittings, FilePart::Attendance, FilePart::Agendas])
-            .await?;
-        let mut chairs = Vec::new();
-        for (id, sitting) in &file.sittings {
-            let id = *id;
-            chairs.extend(Chair::approving(self.policy, &file, sitting, self.today).successors);
-            for item in file.agenda(id).iter().map(|it| Some(it.id)).chain([None]) {
-                chairs.extend(Chair::in_file(self.policy, &file, Some(id), item).named);
-            }
-        }
-        let (posts, now) =
-            (context.services.chair_posts(&context.caller.council), context.services.now());
-        let cases = file.case_ids().to_vec();
-        let mut excluded = Vec::new();
-        for (id, guard) in
-            file.guards.iter().filter(|_| self.me.roles.contains(Role::HeadOfService.as_str()))
-        {
-            for person in guard.current().filter(|it| it.excluded).map(|it| &it.person) {
-                let record = file.person(person);
-                let is_recorded =
-                    record.is_some_and(|it| it.roles.iter().any(|it| *it == *PANEL_ADMINISTRATOR));
-                if !record.is_some_and(|it| it.has_left(self.today)) {
-                    excluded.push((*id, person.clone(), is_recorded));
-                }
-            }
-        }
-        let read = context.work().list(async move |conn, caller| {
-            let chaired =
-                business(conn, &caller.council, &posts, BusinessOf::Cases(&cases), now).await?;
-            let mut accounts = Accounts { business: chaired, ..Accounts::default() };
-            for person in distinct(chairs) {
-                let roles = roles_used(conn, &caller.council, &person).await?;
-                accounts.heads.extend(roles.contains(&Role::HeadOfService).then(|| person.clone()));
-                if roles.iter().any(|it| !reach(*it, Right::PanelDecide).is_none()) {
-                    accounts.chairs.insert(person);
-                }
-            }
-            for (id, person, is_recorded) in excluded {
-                if is_recorded
-                    || roles_used(conn, &caller.council, &person)
-                        .await?
-                        .contains(&Role::PanelAdministrator)
-                {
-                    accounts.without_administrator.insert(id);
-                }
-            }
-            if is_administrator {
-                accounts.missing = people_without_account(conn, &caller.council).await?;
-            }
-            Ok::<_, StoreError>(accounts)
-        });
-        let recorded = file.people.iter().filter_map(|it| it.reference.as_deref());
-        let people = recorded.filter(|_| is_administrator).map(|it| Candidate::in_file(&file, it));
-        Ok(Self { accounts: Accounts { people: people.collect(), ..read.await? }, file, ..self })
+    /// Whether the caller's tasks can depend on other users, because the caller is an administrator or may chair.
+    fn needs_accounts(&self, context: &CouncilContext) -> bool {
+        context.caller.rights.has(Right::PanelDecide)
+            || self.list().is_administrator()
+            || self.list().holds(PANEL_CHAIR)
     }
 }
 

@@ -121,12 +121,19 @@ pub struct TaskFilter {
     pub code: Vec<Code>,
     /// Open tasks due before this date.
     pub overdue_on: Option<NaiveDate>,
+    /// Tasks of these cases, and tasks without a case.
+    pub only_cases: Option<Vec<CaseId>>,
 }
 
 impl TaskFilter {
     /// Whether the filter selects the tasks of one child. A sibling's task then cannot be listed in place of that child's.
     pub(crate) fn is_of_one_child(&self) -> bool {
         self.case_id.is_some() || self.booking_id.is_some() || self.decision_id.is_some()
+    }
+
+    /// Whether the filter is limited to no case, booking, decision or sitting.
+    pub(crate) fn is_of_whole_council(&self) -> bool {
+        !self.is_of_one_child() && self.sitting_id.is_none() && self.only_cases.is_none()
     }
 
     /// Splits the kinds into one group for each query.

@@ -5,7 +5,7 @@
 use chrono::{DateTime, NaiveDate, NaiveTime, Utc};
 use diesel::dsl::not;
 use diesel::prelude::*;
-use permanence_core::contract::code::{OTHER_ACTION, PANEL_ADMINISTRATOR, SOCIAL_WORKER};
+use permanence_core::contract::code::{OTHER_ACTION, PANEL_ADMINISTRATOR};
 use permanence_core::{Code, CouncilCode};
 use permanence_service::rights::Role;
 use permanence_store::ids::{BookingId, CaseId, DecisionId, SittingId, TaskId};
@@ -168,7 +168,10 @@ pub(crate) async fn task_list_within(
             .filter_some(filter.case_id, |id| dsl::case_id.eq(id))
             .filter_some(filter.booking_id, |id| dsl::booking_id.eq(id))
             .filter_some(filter.sitting_id, |id| dsl::sitting_id.eq(id))
-            .filter_some(filter.decision_id, |id| dsl::decision_id.eq(id));
+            .filter_some(filter.decision_id, |id| dsl::decision_id.eq(id))
+            .filter_some(filter.only_cases.as_ref(), |ids| {
+                dsl::case_id.eq_any(ids).or(dsl::case_id.is_null())
+            });
         if is_divided {
             let due = dsl::due_key.nullable();
             query = query.filter(
@@ -289,7 +292,7 @@ pub(crate) async fn actions_with_code(
     task_list(conn, council, &all, FollowUpKind::Action, &filter, TaskPage::ALL).await
 }
 
-/// Lists the open tasks whose reminder is due. Only the filter's case, booking, sitting and decision are used.
+/// Lists the open tasks whose reminder is due. Only the filter's cases, booking, sitting and decision are used.
 pub async fn task_list_to_remind(
     conn: &mut Conn,
     council: &CouncilCode,
@@ -307,6 +310,9 @@ pub async fn task_list_to_remind(
             .filter_some(about.booking_id, |id| follow_ups::booking_id.eq(id))
             .filter_some(about.sitting_id, |id| follow_ups::sitting_id.eq(id))
             .filter_some(about.decision_id, |id| follow_ups::decision_id.eq(id))
+            .filter_some(about.only_cases.as_ref(), |ids| {
+                follow_ups::case_id.eq_any(ids).or(follow_ups::case_id.is_null())
+            })
     )?;
     Ok(TaskRow::records(rows))
 }
@@ -331,41 +337,6 @@ pub(crate) async fn task_list_first_versions(
             .limit(limit)
     )?;
     Ok(TaskRow::records(rows))
-}
-
-/// The cases with an open task whose owner depends on who has access.
-/// Such a task is assigned to a person, or is for a post other than social worker and administrator.
-pub(crate) async fn cases_with_personal_tasks(
-    conn: &mut Conn,
-    council: &CouncilCode,
-) -> Result<Vec<CaseId>, StoreError> {
-    use follow_ups::dsl;
-    let is_personal = dsl::assignee_id
-        .is_not_null()
-        .or(dsl::responsible_role.ne_all([SOCIAL_WORKER, PANEL_ADMINISTRATOR]));
-    let open = dsl::follow_ups
-        .filter(dsl::council.eq(council.as_str()))
-        .filter(dsl::kind.eq_any(TASKS.map(FollowUpKind::as_str)))
-        .filter(dsl::status.eq(TaskState::Open.as_str()))
-        .filter(dsl::case_id.is_not_null())
-        .filter(is_personal);
-    load!(conn, open.select(dsl::case_id.assume_not_null()).distinct())
-}
-
-/// The sittings with an open task for one of these posts.
-pub(super) async fn sittings_with_tasks_for(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    posts: &[&str],
-) -> Result<Vec<SittingId>, StoreError> {
-    use follow_ups::dsl;
-    let open = dsl::follow_ups
-        .filter(dsl::council.eq(council.as_str()))
-        .filter(dsl::kind.eq_any(TASKS.map(FollowUpKind::as_str)))
-        .filter(dsl::status.eq(TaskState::Open.as_str()))
-        .filter(dsl::responsible_role.eq_any(posts))
-        .filter(dsl::sitting_id.is_not_null());
-    load!(conn, open.select(dsl::sitting_id.assume_not_null()).distinct())
 }
 
 pub(crate) async fn task_list_of_decisions(
