@@ -3,7 +3,7 @@
 //! Changed cases are found in the audit log, where each change has a position. So the cache is correct with several
 //! servers on one database. A restore or a failover adds an event for the whole council, which clears the cache.
 
-use std::collections::HashMap;
+use std::collections::{BTreeSet, HashMap};
 use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 
 use chrono::NaiveDate;
@@ -52,6 +52,15 @@ struct CachedCouncil<T> {
     seq: i64,
     coverage: Coverage,
     cases: HashMap<CaseId, T>,
+    /// The council's cases that have no value. `None` until [`Board::note_all_cases`] has said which cases exist.
+    missing: Option<BTreeSet<CaseId>>,
+}
+
+impl<T> CachedCouncil<T> {
+    /// Whether the values are those of this day and this state of the records.
+    fn is_at(&self, as_of: NaiveDate, mark: &Mark) -> bool {
+        self.as_of == as_of && self.seq == mark.seq && self.coverage == mark.coverage
+    }
 }
 
 impl<T> Default for Board<T> {
@@ -81,16 +90,18 @@ impl<T: Clone> Board<T> {
             seq: mark.seq,
             coverage: mark.coverage.clone(),
             cases: HashMap::new(),
+            missing: None,
         };
         let kept = councils.entry(council.clone()).or_insert_with(empty);
         if kept.as_of != as_of || kept.coverage != mark.coverage {
             *kept = empty();
         }
         match &mark.changed {
-            Changed::All => kept.cases.clear(),
-            Changed::Cases(changed) => changed.iter().for_each(|id| {
-                kept.cases.remove(id);
-            }),
+            Changed::All => (kept.cases, kept.missing) = (HashMap::new(), None),
+            Changed::Cases(changed) => {
+                changed.iter().for_each(|id| drop(kept.cases.remove(id)));
+                kept.missing.iter_mut().for_each(|missing| missing.extend(changed));
+            }
         }
         kept.seq = kept.seq.max(mark.seq);
         cases.map(|id| kept.cases.get(&id).cloned()).collect()
@@ -105,11 +116,39 @@ impl<T: Clone> Board<T> {
         new: impl Iterator<Item = (CaseId, T)>,
     ) {
         let mut councils = self.councils();
-        let Some(kept) = councils.get_mut(council) else { return };
-        let is_current = kept.as_of == as_of && kept.seq == mark.seq;
-        if is_current && kept.coverage == mark.coverage && kept.cases.len() < MAX_CASES {
-            kept.cases.extend(new);
+        let kept = councils.get_mut(council).filter(|it| it.is_at(as_of, mark));
+        let Some(kept) = kept.filter(|it| it.cases.len() < MAX_CASES) else { return };
+        for (id, value) in new {
+            kept.cases.insert(id, value);
+            kept.missing.iter_mut().for_each(|missing| _ = missing.remove(&id));
         }
+    }
+
+    /// Notes the ids of all the council's cases, so that [`Self::missing`] can answer without reading them again.
+    pub fn note_all_cases(
+        &self,
+        council: &CouncilCode,
+        as_of: NaiveDate,
+        mark: &Mark,
+        all: &[CaseId],
+    ) {
+        if let Some(kept) = self.councils().get_mut(council).filter(|it| it.is_at(as_of, mark)) {
+            kept.missing =
+                Some(all.iter().copied().filter(|id| !kept.cases.contains_key(id)).collect());
+        }
+    }
+
+    /// Drops the values that are out of date, and returns the council's cases that have none. `None` if they are not known.
+    pub fn missing(
+        &self,
+        council: &CouncilCode,
+        as_of: NaiveDate,
+        mark: &Mark,
+    ) -> Option<Vec<CaseId>> {
+        self.find(council, as_of, mark, std::iter::empty());
+        let councils = self.councils();
+        let kept = councils.get(council).filter(|it| it.is_at(as_of, mark))?;
+        Some(kept.missing.as_ref()?.iter().copied().collect())
     }
 
     fn councils(&self) -> MutexGuard<'_, HashMap<CouncilCode, CachedCouncil<T>>> {
@@ -156,5 +195,25 @@ mod tests {
         assert_eq!(known(today, 8, Changed::All), [false, false]);
         keep(8);
         assert_eq!(known(today.succ_opt().unwrap(), 8, none()), [false, false]);
+    }
+
+    #[test]
+    fn a_new_or_changed_case_is_missing_until_it_has_a_value() {
+        let (board, council) = (Board::default(), CouncilCode::new("anytown").unwrap());
+        let today: NaiveDate = "2026-03-02".parse().unwrap();
+        let (old, new) = (CaseId::generate(), CaseId::generate());
+        let at = |seq, changed: &[CaseId]| mark(seq, Changed::Cases(changed.to_vec()));
+        let missing = |mark: Mark| board.missing(&council, today, &mark);
+        assert_eq!(missing(at(5, &[])), None);
+        board.note_all_cases(&council, today, &at(5, &[]), &[old]);
+        assert_eq!(missing(at(5, &[])), Some(vec![old]));
+        board.keep(&council, today, &at(5, &[]), [(old, ())].into_iter());
+        assert_eq!(missing(at(5, &[])), Some(vec![]));
+        assert_eq!(missing(at(6, &[new])), Some(vec![new]));
+        board.keep(&council, today, &at(5, &[]), [(new, ())].into_iter());
+        assert_eq!(missing(at(6, &[])), Some(vec![new]), "computed before the change");
+        assert_eq!(missing(mark(7, Changed::All)), None);
+        board.note_all_cases(&council, today, &at(6, &[]), &[old]);
+        assert_eq!(missing(at(7, &[])), None, "read before the change");
     }
 }

@@ -12,6 +12,7 @@ use permanence_service::store_changes::changes_since;
 use permanence_service::{BookingVersion, CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
 
+use super::store::case_ids;
 use crate::bookings::record::Booking;
 
 /// The maximum number of bookings on past sittings that are cached.
@@ -44,6 +45,27 @@ impl<'a, T: Clone> PerCase<'a, T> {
     pub(super) fn find(&self, cases: &[CaseId]) -> HashMap<CaseId, T> {
         let known = self.board.find(self.council, self.today, &self.mark, cases.iter().copied());
         cases.iter().zip(known).filter_map(|(id, known)| Some((*id, known?))).collect()
+    }
+
+    /// All cases of the council that have no value. Their ids are read only for the first call of a day, or after a change
+    /// that concerns every case.
+    pub(super) async fn missing(
+        &self,
+        context: &CouncilContext,
+    ) -> Result<Vec<CaseId>, ServiceError> {
+        if let Some(ids) = self.board.missing(self.council, self.today, &self.mark) {
+            return Ok(ids);
+        }
+        let read = context.work().list(async |conn, caller| case_ids(conn, &caller.council).await);
+        let all = read.await?;
+        self.board.note_all_cases(self.council, self.today, &self.mark, &all);
+        Ok(self.missing_among(all))
+    }
+
+    pub(super) fn missing_among(&self, mut cases: Vec<CaseId>) -> Vec<CaseId> {
+        let known = self.find(&cases);
+        cases.retain(|id| !known.contains_key(id));
+        cases
     }
 
     pub(super) fn keep(&self, new: impl IntoIterator<Item = (CaseId, T)>) {

@@ -132,7 +132,7 @@ async fn update_council_tasks(
     as_of: NaiveDate,
 ) -> Result<(), ServiceError> {
     let today = context.services.today();
-    Box::pin(trackers::update_trackers(context, None)).await?;
+    Box::pin(trackers::update_changed(context)).await?;
     update_duties(context, as_of).await?;
     // This is never skipped, because a sync can confirm a child without an audit event.
     Box::pin(syncs::settle(context)).await?;

@@ -24,7 +24,6 @@ use permanence_store::StoreError;
 use permanence_store::ids::CaseId;
 
 use super::memory::PerCase;
-use super::store::case_ids;
 use crate::tasks::engine::{self, Lock, own_work};
 use crate::tasks::record::Plan;
 
@@ -41,14 +40,10 @@ pub(super) async fn update_tasks(
 ) -> Result<bool, ServiceError> {
     let (board, today) = (&context.services.followed_up, context.services.today());
     let memory = PerCase::load(context, board, Cache::Tasks, today).await?;
-    let mut unknown = match only {
-        Some(ids) => ids,
-        None => {
-            context.work().list(async |conn, caller| case_ids(conn, &caller.council).await).await?
-        }
+    let unknown = match only {
+        Some(ids) => memory.missing_among(ids),
+        None => memory.missing(context).await?,
     };
-    let known = memory.find(&unknown);
-    unknown.retain(|id| !known.contains_key(id));
     let mut changed = false;
     for page in unknown.chunks(PAGE) {
         let outcomes = match update_page(context, page).await {

@@ -50,7 +50,29 @@ pub async fn update_trackers(
     });
     let mut fits = memory.find(&unknown);
     unknown.retain(|id| !fits.contains_key(id));
-    for page in unknown.chunks(PAGE) {
+    fits.extend(update(context, &memory, &unknown).await?);
+    Ok(fits)
+}
+
+/// Updates the entries of all cases that have changed since their last update today.
+pub(super) async fn update_changed(context: &CouncilContext) -> Result<(), ServiceError> {
+    let today = context.services.today();
+    if context.policy(today)?.rulebook.has_tracker_conditions() {
+        let board = context.services.kept.of::<Board<Fit>>(&context.caller.council);
+        let memory = PerCase::load(context, &*board, Cache::Findings, today).await?;
+        update(context, &memory, &distinct(memory.missing(context).await?)).await?;
+    }
+    Ok(())
+}
+
+/// Updates the entries of these cases, and returns the sections that each child fits.
+async fn update(
+    context: &CouncilContext,
+    memory: &PerCase<'_, Fit>,
+    cases: &[CaseId],
+) -> Result<HashMap<CaseId, Fit>, ServiceError> {
+    let mut fits = HashMap::new();
+    for page in cases.chunks(PAGE) {
         let assessed = match Box::pin(assess(context, page.to_vec())).await {
             Err(ServiceError::Internal(StoreError::Document(_))) => {
                 Box::pin(assess_each(context, page)).await?
