@@ -5,9 +5,9 @@ use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_core::contract::code::TEAM_MANAGER;
 use permanence_store::ids::CaseId;
-use permanence_store::of_cases::distinct;
+use permanence_store::of_cases::{CASES, distinct};
 use permanence_store::schema::{cases, people};
-use permanence_store::{Conn, Document, Filters as _, StoreError, load};
+use permanence_store::{Conn, Document, StoreError, among, load, on};
 
 use super::claims::Claim;
 use super::cover::{Allocation, Cover, CoverPeriod};
@@ -66,24 +66,29 @@ pub(super) async fn cover_claims(
     let mut all = Vec::new();
     for cover in covers {
         let key = format!("%{}%", case_people::key_of(&cover.absent));
-        let rows: Vec<(CasePeopleRow, Option<String>, bool)> = load!(
-            conn,
-            cases::table
+        let ids = match only {
+            Some(ids) => ids.to_vec(),
+            None => case_ids_of_absent(conn, council, &cover, &key).await?,
+        };
+        let mut rows: Vec<(CasePeopleRow, Option<String>, bool)> = Vec::new();
+        for ids in ids.chunks(CASES) {
+            let of_absent = cases::table
                 .filter(cases::council.eq(council.as_str()))
+                .filter(among!(cases::id, ids))
                 .filter(
                     cases::social_worker
                         .eq(&cover.absent)
                         .or(cases::people_key.like(&key))
-                        .or(cases::team.eq(&cover.team))
+                        .or(cases::team.eq(&cover.team)),
                 )
                 .select((
                     (cases::id, cases::social_worker, cases::details),
                     cases::team,
-                    cases::restricted
-                ))
-                .into_boxed::<Db>()
-                .filter_some(only, |ids| cases::id.eq_any(ids))
-        )?;
+                    cases::restricted,
+                ));
+            let found: Vec<(CasePeopleRow, Option<String>, bool)> = on!(conn, load(of_absent))?;
+            rows.extend(found);
+        }
         let naming: Vec<CasePeopleRow> = rows.iter().map(|it| it.0.clone()).collect();
         let mut held = of_posts(conn, council, &naming, today, |it| it == cover.absent).await?;
         held.retain(|it| it.person == cover.absent && it.holds_on(today));
@@ -110,6 +115,24 @@ pub(super) async fn cover_claims(
         }
     }
     Ok(all)
+}
+
+/// The cases that are allocated to the absent person, match the pattern `key` in their people, or belong to their team. Each
+/// part reads only an index. With `OR` in one query, SQLite fetches the row of every case of the council.
+async fn case_ids_of_absent(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    cover: &Cover,
+    key: &str,
+) -> Result<Vec<CaseId>, StoreError> {
+    let of_council = || cases::table.filter(cases::council.eq(council.as_str())).select(cases::id);
+    let naming = cases::people_key.is_not_null().and(cases::people_key.like(key));
+    let ids = of_council()
+        .filter(cases::social_worker.eq(&cover.absent))
+        .union_all(of_council().filter(naming))
+        .union_all(of_council().filter(cases::team.eq(&cover.team)));
+    let ids: Vec<CaseId> = on!(conn, load(ids))?;
+    Ok(distinct(ids))
 }
 
 async fn current(
