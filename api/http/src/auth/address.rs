@@ -8,8 +8,7 @@ use permanence_core::CouncilCode;
 use permanence_store::ids::AnyId;
 
 use permanence_service::Services;
-use permanence_service::access::Limits;
-use permanence_service::access::readers::AccessList;
+use permanence_service::access::{Limits, Preloaded};
 
 use super::{Principal, Right};
 use crate::Matched;
@@ -47,10 +46,11 @@ impl Address {
         council: &CouncilCode,
         principal: &Principal,
         right: Right,
-        list: Option<AccessList>,
+        preloaded: Preloaded,
     ) -> Result<Limits, Problem> {
         let mut limits =
-            Limits::of(services, council, principal, right, self.of_sitting, list).await?;
+            Limits::from_preloaded(services, council, principal, right, self.of_sitting, preloaded)
+                .await?;
         limits.hide_sealed(|sealed| self.all.iter().any(|id| sealed.covers(*id)));
         Ok(limits)
     }

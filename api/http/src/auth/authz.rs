@@ -8,7 +8,7 @@ use std::sync::Arc;
 use permanence_core::CouncilCode;
 use permanence_service::access::chairs::{Chairing, not_in_the_chair};
 
-use permanence_service::access::{CallerAccess, Limits};
+use permanence_service::access::{CallerAccess, Limits, Preloaded};
 use permanence_service::rights::{Scope, reach, scope};
 use permanence_service::{Caller, CouncilContext, Services};
 use permanence_store::CaseScope;
@@ -170,11 +170,13 @@ impl<S> Authz<S> {
     ///
     /// 403 if the caller does not have the permission.
     pub async fn also<T: Scope>(&self, state: &State) -> Result<Authz<T>, Problem> {
-        let list = self.limits.list.clone().filter(|_| self.address.is_safe);
+        // A request that writes may have changed its caller's access, so it loads everything again.
+        let preloaded =
+            if self.address.is_safe { self.limits.preloaded() } else { Preloaded::default() };
         held(&self.principal, T::RIGHT)?;
         let limits = self
             .address
-            .limits(&state.services, &self.council, &self.principal, T::RIGHT, list)
+            .limits(&state.services, &self.council, &self.principal, T::RIGHT, preloaded)
             .await?;
         Ok(Authz {
             reach: limits.reach(&self.principal, T::RIGHT),

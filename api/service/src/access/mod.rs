@@ -6,6 +6,7 @@
 pub mod chairs;
 pub mod claims;
 pub mod cover;
+mod grounds;
 mod of_caller;
 pub mod readers;
 pub mod record;
@@ -30,13 +31,14 @@ use permanence_store::{CaseScope, Conn, StoreError};
 
 use self::chairs::Chairing;
 use self::claims::Claim;
+use self::grounds::{Grounds, OwnClaims};
 use self::readers::{AccessList, Ways, Withheld, withheld, withheld_by};
 use self::record::Loan;
 use self::sealed::Sealed;
 use self::store::{case_ids_within, excluded_case_ids, remaining_cases};
 use self::store_chairs::{BusinessOf, chairs};
-use self::store_claims::{PersonClaimsFilter, claims_of_person, sitting_of_record, still_heard};
-use self::store_readers::{access_list_of, has_left};
+use self::store_claims::{PersonClaimsFilter, claims_of_person};
+use self::store_readers::{access_list_of, guards_for_person, has_left};
 use crate::records::Case;
 use crate::rights::{Principal, Reach, Right, Role, reach};
 use crate::{ServiceError, Services};
@@ -68,8 +70,25 @@ pub struct Limits {
     pub chairing: Option<Arc<Chairing>>,
     /// The sitting that the request is about, if the scope depends on it.
     pub sitting_id: Option<SittingId>,
-    /// The rows about restricted cases from which these limits were computed; `None` if the permission is not about children.
-    pub list: Option<AccessList>,
+    /// The records from which these limits were worked out; `None` if the permission is not about children.
+    grounds: Option<Arc<Grounds>>,
+}
+
+/// What a request has already loaded about its caller's access.
+#[derive(Debug, Default)]
+pub struct Preloaded {
+    list: Option<AccessList>,
+    /// The only case for which the limits will be used.
+    case_id: Option<CaseId>,
+    grounds: Option<Arc<Grounds>>,
+}
+
+impl Preloaded {
+    /// For a request that has loaded the caller's list for one case. The resulting limits must not be used for other cases.
+    #[must_use]
+    pub fn for_case(case_id: CaseId, list: AccessList) -> Self {
+        Self { list: Some(list), case_id: Some(case_id), grounds: None }
+    }
 }
 
 impl Limits {
@@ -83,11 +102,33 @@ impl Limits {
         about: Option<AnyId>,
         list: Option<AccessList>,
     ) -> LocalBoxFuture<'a, Result<Self, ServiceError>> {
+        let preloaded = Preloaded { list, ..Preloaded::default() };
+        Self::from_preloaded(services, council, principal, right, about, preloaded)
+    }
+
+    /// The records behind these limits, for another permission of the same caller in the same request. They are out of date
+    /// once the request has changed anything.
+    #[must_use]
+    pub fn preloaded(&self) -> Preloaded {
+        Preloaded { grounds: self.grounds.clone(), ..Preloaded::default() }
+    }
+
+    /// Works out the limits that [`Self::of`] describes, and loads the records that `preloaded` lacks.
+    pub fn from_preloaded<'a>(
+        services: &'a Services,
+        council: &'a CouncilCode,
+        principal: &'a Principal,
+        right: Right,
+        about: Option<AnyId>,
+        preloaded: Preloaded,
+    ) -> LocalBoxFuture<'a, Result<Self, ServiceError>> {
         Box::pin(async move {
-            let own = Self {
-                chairing: chairing(services, council, principal, right).await?,
-                ..Self::default()
+            let Preloaded { list, case_id, grounds } = preloaded;
+            let chairing = match &grounds {
+                Some(grounds) if right != Right::PolicyRead => grounds.chairing.clone(),
+                _ => chairing(services, council, principal, right).await?,
             };
+            let own = Self { chairing, ..Self::default() };
             let (now, person, today) = (services.now(), &principal.subject, services.today());
             // A client system never counts as having left, even if a person's record has the same user id.
             let can_leave = !principal.roles.contains(&Role::IntegrationClient);
@@ -99,57 +140,53 @@ impl Limits {
             }
             // A claim adds nothing to a permission that another role gives for the whole council.
             let narrow = own.reaches(principal).into_iter().filter(|(_, it)| !it.council);
-            let Reach { own: posts, sittings: seats, .. } =
-                narrow.fold(Reach::NONE, |all, (_, it)| all.and(it));
+            let narrow = narrow.fold(Reach::NONE, |all, (_, it)| all.and(it));
             let read = async |conn: &mut Conn| {
-                let post = principal.reach(Right::ImportsWrite).is_none();
-                let changing = Ways { post, emergency: false, reading: false };
-                let ways =
-                    if right.is_for_emergencies() { Ways { post, ..Ways::ALL } } else { changing };
-                let list = match list {
+                let list = match list.or_else(|| grounds.as_ref().map(|it| it.list.clone())) {
                     Some(list) => list,
                     None => access_list_of(conn, council, person, today).await?,
                 };
-                let Withheld { hidden, sealed, has_left, read_only, lent } =
-                    withheld_by(conn, council, person, &list, now, ways, changing).await?;
-                let has_left = has_left && can_leave;
+                let has_left = can_leave && list.has_left();
                 if right == Right::AccessManage {
                     let hidden = excluded_case_ids(conn, council, person, now).await?;
                     return Ok(Self { hidden, has_left, ..Self::default() });
                 }
+                let grounds = match grounds {
+                    Some(grounds) => grounds,
+                    None => Arc::new(Grounds {
+                        guards: guards_for_person(conn, council, person, &list, now).await?,
+                        claims: OwnClaims::load(
+                            conn, council, person, narrow, about, case_id, today,
+                        )
+                        .await?,
+                        chairing: own.chairing.clone(),
+                        list,
+                    }),
+                };
+                let post = principal.reach(Right::ImportsWrite).is_none();
+                let changing = Ways { post, emergency: false, reading: false };
+                let ways =
+                    if right.is_for_emergencies() { Ways { post, ..Ways::ALL } } else { changing };
+                let Grounds { list, guards, claims, .. } = &*grounds;
+                let Withheld { hidden, sealed, read_only, lent, .. } =
+                    withheld_by(conn, council, person, list, guards, ways, changing).await?;
                 let mut limits = Self {
                     omitted: hidden.clone(),
                     hidden,
+                    claims: claims.valid.clone(),
+                    heard: claims.heard.clone(),
+                    stood_down: Vec::new(),
                     has_left,
                     sealed,
                     read_only,
                     lent,
-                    list: Some(list),
                     chairing: own
                         .chairing
                         .clone()
                         .map(|it| if has_left { Arc::default() } else { it }),
-                    ..own.clone()
+                    sitting_id: claims.sitting_id,
+                    grounds: Some(Arc::clone(&grounds)),
                 };
-                if posts || seats {
-                    let sitting_id = match about.filter(|_| seats) {
-                        Some(id) => sitting_of_record(conn, council, id).await?,
-                        None => None,
-                    };
-                    let wanted = PersonClaimsFilter { person, posts, seats, sitting_id };
-                    limits.claims =
-                        Box::pin(claims_of_person(conn, council, wanted, today)).await?;
-                    let there = limits
-                        .claims
-                        .iter()
-                        .filter(|it| sitting_id.is_some() && it.sitting_id == sitting_id);
-                    let there =
-                        Box::pin(still_heard(conn, council, there.cloned().collect(), today))
-                            .await?;
-                    (limits.heard, limits.sitting_id) =
-                        (there.iter().map(|it| it.case_id).collect(), sitting_id);
-                    limits.claims.retain(|it| it.holds_on(today));
-                }
                 Box::pin(limits.stand_down(conn, council, principal, right)).await?;
                 let scope = limits.scope(principal, limits.reach(principal, right), right);
                 if !scope.all {
@@ -318,7 +355,7 @@ pub async fn posts_on_cases(
     person: &str,
 ) -> Result<Vec<(CaseId, String)>, ServiceError> {
     let (wanted, today) = (
-        PersonClaimsFilter { person, posts: true, seats: false, sitting_id: None },
+        PersonClaimsFilter { person, posts: true, seats: false, sitting_id: None, case_id: None },
         services.today(),
     );
     let read = async |conn: &mut Conn| claims_of_person(conn, council, wanted, today).await;

@@ -7,13 +7,12 @@ use futures_util::future::BoxFuture;
 use permanence_core::CouncilCode;
 use permanence_store::audit::record::CaseEvent;
 use permanence_store::ids::CaseId;
-use permanence_store::of_cases::distinct;
 use permanence_store::{Conn, StoreError};
 
 use super::record::{CaseAccess, Loan};
 use super::sealed::Sealed;
 use super::store::with_duplicates;
-use super::store_readers::{access_list_of, all_guarded_case_ids, guards};
+use super::store_readers::{access_list_of, all_guarded_case_ids, guards, guards_for_person};
 use crate::audit::kinds::CASE;
 use crate::case_people;
 use crate::fact_sheet::local_day;
@@ -132,6 +131,14 @@ impl Guard {
     }
 }
 
+/// Whether one person's grants and exclusions on a case decide their access to it, whichever [`Ways`] are accepted and whomever
+/// the case names. That needs an exclusion or a lasting grant that applies now, and nothing that ends with a post.
+pub(super) fn grants_decide(own: &[CaseAccess], now: DateTime<Utc>) -> bool {
+    let mut current = own.iter().filter(|it| it.is_current(now));
+    current.clone().all(|it| !it.grant.ends_with_post)
+        && current.any(|it| it.excluded || Ways::LASTING.include(it))
+}
+
 /// The guards of those cases that are restricted, or have had a grant or an exclusion.
 pub type Guards = HashMap<CaseId, Guard>;
 
@@ -153,6 +160,12 @@ pub type AccessRow = (Option<CaseId>, Option<bool>);
 #[derive(Debug, Clone, Default)]
 pub struct AccessList(pub Vec<AccessRow>);
 
+impl AccessList {
+    pub(super) fn has_left(&self) -> bool {
+        self.0.iter().any(|(id, _)| id.is_none())
+    }
+}
+
 /// What a person may not see with any role.
 pub struct Withheld {
     pub hidden: Vec<CaseId>,
@@ -172,7 +185,8 @@ pub async fn withheld(
     ways: Ways,
 ) -> Result<Withheld, StoreError> {
     let list = access_list_of(conn, council, person, local_day(now)).await?;
-    withheld_by(conn, council, person, &list, now, ways, ways).await
+    let guards = guards_for_person(conn, council, person, &list, now).await?;
+    withheld_by(conn, council, person, &list, &guards, ways, ways).await
 }
 
 /// Works out what a person may not see. `ways` is the access that is accepted for this request, and `changing` the access that is
@@ -181,18 +195,15 @@ pub(super) fn withheld_by<'a>(
     conn: &'a mut Conn,
     council: &'a CouncilCode,
     person: &'a str,
-    AccessList(rows): &'a AccessList,
-    now: DateTime<Utc>,
+    list: &'a AccessList,
+    guards: &'a Guards,
     ways: Ways,
     changing: Ways,
 ) -> BoxFuture<'a, Result<Withheld, StoreError>> {
     Box::pin(async move {
-        let mut hidden: BTreeSet<CaseId> = rows.iter().filter_map(|(id, _)| *id).collect();
-        let naming =
-            distinct(rows.iter().filter_map(|(id, names)| id.filter(|_| *names == Some(true))));
-        let has_left = rows.iter().any(|(id, _)| id.is_none());
+        let mut hidden: BTreeSet<CaseId> = list.0.iter().filter_map(|(id, _)| *id).collect();
         let (mut sealed, mut read_only, mut lent) = (Vec::new(), Vec::new(), Vec::new());
-        for (id, guard) in guards(conn, council, &naming, now).await? {
+        for (&id, guard) in guards {
             lent.extend(guard.loan(person).map(|it| (id, it)));
             match guard.access(person, ways) {
                 Access::Hidden => _ = hidden.insert(id),
@@ -206,7 +217,7 @@ pub(super) fn withheld_by<'a>(
         // The merged duplicates of a case with sealed records stay hidden.
         let mut hidden = with_duplicates(conn, council, hidden.into_iter().collect()).await?;
         hidden.retain(|id| sealed.iter().all(|it| it.case_id != *id));
-        Ok(Withheld { hidden, sealed, has_left, read_only, lent })
+        Ok(Withheld { hidden, sealed, has_left: list.has_left(), read_only, lent })
     })
 }
 

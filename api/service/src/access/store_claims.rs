@@ -54,6 +54,8 @@ pub(super) struct PersonClaimsFilter<'a> {
     pub seats: bool,
     /// A sitting for which the person's claims are loaded even if they have ended.
     pub sitting_id: Option<SittingId>,
+    /// The only case on which the person's own posts are looked for; `None` for every case.
+    pub case_id: Option<CaseId>,
 }
 
 struct Rows {
@@ -111,7 +113,7 @@ macro_rules! rows {
 pub(super) async fn claims_of_person(
     conn: &mut Conn,
     council: &CouncilCode,
-    PersonClaimsFilter { person, posts, seats, sitting_id }: PersonClaimsFilter<'_>,
+    PersonClaimsFilter { person, posts, seats, sitting_id, case_id }: PersonClaimsFilter<'_>,
     today: NaiveDate,
 ) -> Result<Vec<Claim>, StoreError> {
     // A comparison with null is never true, so passing null makes the database skip the tables that are not needed.
@@ -134,13 +136,20 @@ pub(super) async fn claims_of_person(
             .filter(people_key.is_not_null().and(people_key.like(&key)))
             .select(named.field(cases::id))
     };
-    let mut rows = rows!(conn, council;
-        cases::id.eq_any(naming()),
-        wanted(),
-        seats.into_sql::<Bool>(),
-        seats,
-        people::reference.eq(person).or(people::covered_by.eq(person)).or(people::earlier_covers.is_not_null())
-    );
+    let concerned = people::reference
+        .eq(person)
+        .or(people::covered_by.eq(person))
+        .or(people::earlier_covers.is_not_null());
+    let mut rows = match case_id {
+        Some(case_id) => rows!(conn, council;
+            cases::id.eq(case_id).and(cases::people_key.like(&key)),
+            wanted(), seats.into_sql::<Bool>(), seats, concerned
+        ),
+        None => rows!(conn, council;
+            cases::id.eq_any(naming()),
+            wanted(), seats.into_sql::<Bool>(), seats, concerned
+        ),
+    };
     let is_wanted = |id, on| Some(id) == sitting_id || since.is_some_and(|since| on >= since);
     Box::pin(rows.add_adjourned(conn, council, is_wanted)).await?;
     let covers = posts && rows.has_cover(today);

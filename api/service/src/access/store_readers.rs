@@ -10,12 +10,12 @@ use permanence_core::CouncilCode;
 use permanence_core::case::CaseStatus;
 use permanence_store::audit::imports::audit_changes_of_cases;
 use permanence_store::ids::{AnyId, CaseAccessId, CaseId};
-use permanence_store::of_cases::{CASES, by_case};
+use permanence_store::of_cases::{CASES, by_case, distinct};
 use permanence_store::schema::{case_access, cases, minutes, people};
 use permanence_store::{Conn, Document, StoreError, among, code_fields, load, of_cases, on, row};
 
 use super::claims::of_named;
-use super::readers::{Access, AccessList, Guard, Guards, added_while_restricted};
+use super::readers::{Access, AccessList, Guard, Guards, added_while_restricted, grants_decide};
 use super::record::{CaseAccess, Loan};
 use super::sealed::by_post;
 use super::store::remaining_cases;
@@ -105,6 +105,48 @@ pub(super) async fn all_guarded_case_ids(
         cases::table.filter(cases::council.eq(council.as_str())).filter(cases::restricted);
     let granted = case_access::table.filter(case_access::council.eq(council.as_str()));
     Ok(on!(conn, load(restricted.select(cases::id).union(granted.select(case_access::case_id))))?)
+}
+
+/// Loads the guards of the cases in a person's list that may name them. The guards answer only for this person: where their own
+/// grants decide, the posts on the case are not loaded.
+pub(super) fn guards_for_person<'a>(
+    conn: &'a mut Conn,
+    council: &'a CouncilCode,
+    person: &'a str,
+    list: &'a AccessList,
+    now: DateTime<Utc>,
+) -> BoxFuture<'a, Result<Guards, StoreError>> {
+    Box::pin(async move {
+        let mut naming =
+            distinct(list.0.iter().filter_map(|(id, names)| id.filter(|_| *names == Some(true))));
+        let gone: BTreeSet<String> =
+            list.has_left().then(|| person.to_owned()).into_iter().collect();
+        let mut found = Guards::new();
+        for ids in naming.chunks(CASES) {
+            let own = case_access::table
+                .filter(case_access::council.eq(council.as_str()))
+                .filter(case_access::person.eq(person))
+                .filter(among!(case_access::case_id, ids));
+            let own: Vec<CaseAccess> = on!(conn, load(own.select(CaseAccess::as_select())))?;
+            for (id, grants) in own.into_iter().into_group_map_by(|it| it.case_id) {
+                if grants_decide(&grants, now) {
+                    // A restriction that no post lifts is the strictest guard, so only the grants can admit the person.
+                    let guard = Guard {
+                        now,
+                        is_restricted: true,
+                        by_post: Access::Hidden,
+                        gone: gone.clone(),
+                        grants,
+                        ..Guard::default()
+                    };
+                    found.insert(id, guard);
+                }
+            }
+        }
+        naming.retain(|id| !found.contains_key(id));
+        found.extend(guards(conn, council, &naming, now).await?);
+        Ok(found)
+    })
 }
 
 /// Loads the [`Guard`] of each of these cases that has one.
