@@ -1,9 +1,10 @@
-// The address of each screen. Mail links to tasks, follow-ups/:id, sittings/:id and sittings/:id/minutes.
+// Says which screen each address of paths.ts shows.
 import type { ReactElement } from "react";
 import { BrowserRouter, Route, Routes } from "react-router";
 import { council, isManager } from "./api/council";
 import { Layout } from "./components/Layout";
 import { Page } from "./components/Page";
+import { outerPaths, paths } from "./paths";
 import { AccessList } from "./screens/access/AccessList";
 import { CaseAccess } from "./screens/access/CaseAccess";
 import { EndAccess } from "./screens/access/EndAccess";
@@ -92,7 +93,8 @@ import { ReopenTask } from "./screens/work/ReopenTask";
 import { Task } from "./screens/work/Task";
 import { WriteLetter } from "./screens/work/WriteLetter";
 
-if (location.pathname === "/") history.replaceState(null, "", `/${council.code}/${isManager ? "overview" : "tasks"}`);
+const firstScreen = isManager ? paths.overview() : paths.myWork();
+if (location.pathname === outerPaths.start) history.replaceState(null, "", `/${council.code}${firstScreen}`);
 
 export default function App(): ReactElement {
   if (location.pathname.split("/")[1] !== council.code)
@@ -102,95 +104,95 @@ export default function App(): ReactElement {
       <Routes>
         <Route element={<Layout />}>
           <Route index element={isManager ? <Overview /> : <MyWork />} />
-          <Route path="overview" element={<Overview />} />
-          <Route path="changes" element={<Changes />} />
-          <Route path="tasks" element={<MyWork />} />
-          <Route path="all-tasks" element={<AllTasks />} />
-          <Route path="weekly-list" element={<WeeklyList />} />
-          <Route path="reports" element={<Reports />} />
-          <Route path="reports/reasons" element={<UndecidedReasons />} />
-          <Route path="trend" element={<Trend />} />
-          <Route path="set-aside" element={<SetAside />} />
-          <Route path="trackers" element={<Trackers />} />
-          <Route path="trackers/:id" element={<Meeting />} />
-          <Route path="asked" element={<Asked />} />
-          <Route path="cover" element={<Cover />} />
-          <Route path="follow-ups/:id" element={<Task />} />
-          <Route path="follow-ups/:id/letter" element={<WriteLetter />} />
-          <Route path="follow-ups/:id/change" element={<ChangeTask />} />
-          <Route path="follow-ups/:id/cancel" element={<CancelTask />} />
-          <Route path="follow-ups/:id/reopen" element={<ReopenTask />} />
-          <Route path="children" element={<FindChild />} />
-          <Route path="children/:id" element={<Child />} />
-          <Route path="children/:id/history" element={<History />} />
-          <Route path="children/:id/readers" element={<Readers />} />
-          <Route path="children/:id/copy" element={<PrepareCopy />} />
-          <Route path="children/:id/details" element={<ChangeDetails />} />
-          <Route path="children/:id/book" element={<Book />} />
-          <Route path="children/:id/fact" element={<EnterFact />} />
-          <Route path="children/:id/fact/withdraw" element={<WithdrawFact />} />
-          <Route path="children/:id/event" element={<RecordEvent />} />
-          <Route path="children/:id/event/:part" element={<CorrectEvent />} />
-          <Route path="children/:id/move" element={<RecordMove />} />
-          <Route path="children/:id/form" element={<FillInForm />} />
-          <Route path="children/:id/tracker" element={<Tracker />} />
-          <Route path="children/:id/task" element={<AgreeAction />} />
-          <Route path="children/:id/report" element={<WriteReport />} />
-          <Route path="children/:id/accept" element={<AcceptDelay />} />
-          <Route path="children/:id/challenge" element={<ChallengeDelay />} />
-          <Route path="children/:id/confirm" element={<ConfirmRecords />} />
-          <Route path="children/:id/status" element={<CloseOrReopen />} />
-          <Route path="children/:id/decision" element={<DecideUrgently />} />
-          <Route path="exception-reports/:id" element={<Report />} />
-          <Route path="exception-reports/:id/correct" element={<CorrectReport />} />
-          <Route path="exception-reports/:id/withdraw" element={<WithdrawReport />} />
-          <Route path="exception-reports/:id/send-back" element={<WithdrawReport sendBack />} />
-          <Route path="form-submissions/:id" element={<SubmittedForm />} />
-          <Route path="form-submissions/:id/change" element={<ChangeForm />} />
-          <Route path="bookings/:id" element={<Booking />} />
-          <Route path="bookings/:id/ask-chair" element={<AskAboutBooking whom="chair" />} />
-          <Route path="bookings/:id/ask-administrator" element={<AskAboutBooking whom="administrator" />} />
-          <Route path="bookings/:id/carers" element={<ChangeCarers />} />
-          <Route path="bookings/:id/paper" element={<SendPaper />} />
-          <Route path="bookings/:id/papers" element={<SendPapers />} />
-          <Route path="bookings/:id/paper/:part" element={<CorrectPaper />} />
-          <Route path="bookings/:id/legal-advice" element={<GiveAdvice />} />
-          <Route path="bookings/:id/decision" element={<Item />} />
-          <Route path="bookings/:id/correction" element={<CorrectDecision />} />
-          <Route path="bookings/:id/move" element={<MoveBooking />} />
-          <Route path="bookings/:id/take-off" element={<TakeOff />} />
-          <Route path="bookings/:id/put-back" element={<PutBack />} />
-          <Route path="decisions/:id/correction" element={<CorrectUrgentDecision />} />
-          <Route path="decisions/:id/withdraw" element={<WithdrawDecision />} />
-          <Route path="sittings" element={<Sittings />} />
-          <Route path="sittings/new" element={<ScheduleSittings />} />
-          <Route path="sittings/:id" element={<Sitting />} />
-          <Route path="sittings/:id/change" element={<ChangeSitting />} />
-          <Route path="sittings/:id/reinstate" element={<ReinstateSitting />} />
-          <Route path="sittings/:id/move" element={<MoveBookings />} />
-          <Route path="sittings/:id/book" element={<BookSeveral />} />
-          <Route path="sittings/:id/carers" element={<CheckCarers />} />
-          <Route path="sittings/:id/times" element={<AgendaTimes />} />
-          <Route path="sittings/:id/attendance" element={<Attendance />} />
-          <Route path="sittings/:id/apologies" element={<SendApologies />} />
-          <Route path="sittings/:id/apologies/withdraw" element={<WithdrawApologies />} />
-          <Route path="sittings/:id/minutes" element={<Minutes />} />
-          <Route path="sittings/:id/minutes/text" element={<WriteMinutes />} />
-          <Route path="sittings/:id/minutes/approve" element={<ApproveMinutes />} />
-          <Route path="sittings/:id/minutes/return" element={<SendBack />} />
-          <Route path="sittings/:id/minutes/send" element={<SendMinutes />} />
-          <Route path="sittings/:id/minutes/correct" element={<CorrectMinutes />} />
-          <Route path="sittings/:id/filing" element={<FileSitting />} />
-          <Route path="members" element={<Members />} />
-          <Route path="members/new" element={<AppointMember />} />
-          <Route path="members/:id" element={<ChangeMember />} />
-          <Route path="access" element={<AccessList />} />
-          <Route path="access/restricted" element={<RestrictedCases />} />
-          <Route path="access/:id" element={<CaseAccess />} />
-          <Route path="access/:id/restriction" element={<Restrict />} />
-          <Route path="access/:id/person" element={<GiveAccess />} />
-          <Route path="access/:id/end/:part" element={<EndAccess />} />
-          <Route path="emergency-access" element={<TakeEmergencyAccess />} />
+          <Route path={paths.overview.route} element={<Overview />} />
+          <Route path={paths.changes.route} element={<Changes />} />
+          <Route path={paths.myWork.route} element={<MyWork />} />
+          <Route path={paths.allTasks.route} element={<AllTasks />} />
+          <Route path={paths.weeklyList.route} element={<WeeklyList />} />
+          <Route path={paths.reports.route} element={<Reports />} />
+          <Route path={paths.undecidedReasons.route} element={<UndecidedReasons />} />
+          <Route path={paths.trend.route} element={<Trend />} />
+          <Route path={paths.setAside.route} element={<SetAside />} />
+          <Route path={paths.trackers.route} element={<Trackers />} />
+          <Route path={paths.trackerMeeting.route} element={<Meeting />} />
+          <Route path={paths.askedFor.route} element={<Asked />} />
+          <Route path={paths.cover.route} element={<Cover />} />
+          <Route path={paths.task.route} element={<Task />} />
+          <Route path={paths.writeLetter.route} element={<WriteLetter />} />
+          <Route path={paths.changeTask.route} element={<ChangeTask />} />
+          <Route path={paths.cancelTask.route} element={<CancelTask />} />
+          <Route path={paths.reopenTask.route} element={<ReopenTask />} />
+          <Route path={paths.findChild.route} element={<FindChild />} />
+          <Route path={paths.child.route} element={<Child />} />
+          <Route path={paths.history.route} element={<History />} />
+          <Route path={paths.readers.route} element={<Readers />} />
+          <Route path={paths.prepareCopy.route} element={<PrepareCopy />} />
+          <Route path={paths.changeDetails.route} element={<ChangeDetails />} />
+          <Route path={paths.book.route} element={<Book />} />
+          <Route path={paths.enterFact.route} element={<EnterFact />} />
+          <Route path={paths.withdrawFact.route} element={<WithdrawFact />} />
+          <Route path={paths.recordEvent.route} element={<RecordEvent />} />
+          <Route path={paths.correctEvent.route} element={<CorrectEvent />} />
+          <Route path={paths.recordMove.route} element={<RecordMove />} />
+          <Route path={paths.fillInForm.route} element={<FillInForm />} />
+          <Route path={paths.childTracker.route} element={<Tracker />} />
+          <Route path={paths.agreeAction.route} element={<AgreeAction />} />
+          <Route path={paths.writeReport.route} element={<WriteReport />} />
+          <Route path={paths.acceptDelay.route} element={<AcceptDelay />} />
+          <Route path={paths.challengeDelay.route} element={<ChallengeDelay />} />
+          <Route path={paths.confirmRecords.route} element={<ConfirmRecords />} />
+          <Route path={paths.closeOrReopen.route} element={<CloseOrReopen />} />
+          <Route path={paths.decideUrgently.route} element={<DecideUrgently />} />
+          <Route path={paths.exceptionReport.route} element={<Report />} />
+          <Route path={paths.correctReport.route} element={<CorrectReport />} />
+          <Route path={paths.withdrawReport.route} element={<WithdrawReport />} />
+          <Route path={paths.sendReportBack.route} element={<WithdrawReport sendBack />} />
+          <Route path={paths.submittedForm.route} element={<SubmittedForm />} />
+          <Route path={paths.changeForm.route} element={<ChangeForm />} />
+          <Route path={paths.booking.route} element={<Booking />} />
+          <Route path={paths.askChair.route} element={<AskAboutBooking whom="chair" />} />
+          <Route path={paths.askAdministrator.route} element={<AskAboutBooking whom="administrator" />} />
+          <Route path={paths.changeCarers.route} element={<ChangeCarers />} />
+          <Route path={paths.sendPaper.route} element={<SendPaper />} />
+          <Route path={paths.sendPapers.route} element={<SendPapers />} />
+          <Route path={paths.correctPaper.route} element={<CorrectPaper />} />
+          <Route path={paths.giveAdvice.route} element={<GiveAdvice />} />
+          <Route path={paths.agendaItem.route} element={<Item />} />
+          <Route path={paths.correctDecision.route} element={<CorrectDecision />} />
+          <Route path={paths.moveBooking.route} element={<MoveBooking />} />
+          <Route path={paths.takeOff.route} element={<TakeOff />} />
+          <Route path={paths.putBack.route} element={<PutBack />} />
+          <Route path={paths.correctUrgentDecision.route} element={<CorrectUrgentDecision />} />
+          <Route path={paths.withdrawDecision.route} element={<WithdrawDecision />} />
+          <Route path={paths.sittings.route} element={<Sittings />} />
+          <Route path={paths.scheduleSittings.route} element={<ScheduleSittings />} />
+          <Route path={paths.sitting.route} element={<Sitting />} />
+          <Route path={paths.changeSitting.route} element={<ChangeSitting />} />
+          <Route path={paths.reinstateSitting.route} element={<ReinstateSitting />} />
+          <Route path={paths.moveBookings.route} element={<MoveBookings />} />
+          <Route path={paths.bookSeveral.route} element={<BookSeveral />} />
+          <Route path={paths.checkCarers.route} element={<CheckCarers />} />
+          <Route path={paths.agendaTimes.route} element={<AgendaTimes />} />
+          <Route path={paths.attendance.route} element={<Attendance />} />
+          <Route path={paths.sendApologies.route} element={<SendApologies />} />
+          <Route path={paths.withdrawApologies.route} element={<WithdrawApologies />} />
+          <Route path={paths.minutes.route} element={<Minutes />} />
+          <Route path={paths.writeMinutes.route} element={<WriteMinutes />} />
+          <Route path={paths.approveMinutes.route} element={<ApproveMinutes />} />
+          <Route path={paths.sendMinutesBack.route} element={<SendBack />} />
+          <Route path={paths.sendMinutes.route} element={<SendMinutes />} />
+          <Route path={paths.correctMinutes.route} element={<CorrectMinutes />} />
+          <Route path={paths.fileSitting.route} element={<FileSitting />} />
+          <Route path={paths.members.route} element={<Members />} />
+          <Route path={paths.appointMember.route} element={<AppointMember />} />
+          <Route path={paths.changeMember.route} element={<ChangeMember />} />
+          <Route path={paths.accessList.route} element={<AccessList />} />
+          <Route path={paths.restrictedCases.route} element={<RestrictedCases />} />
+          <Route path={paths.caseAccess.route} element={<CaseAccess />} />
+          <Route path={paths.restrict.route} element={<Restrict />} />
+          <Route path={paths.giveAccess.route} element={<GiveAccess />} />
+          <Route path={paths.endAccess.route} element={<EndAccess />} />
+          <Route path={paths.takeEmergencyAccess.route} element={<TakeEmergencyAccess />} />
           <Route path="*" element={<Page title="Page not found">Check the address, or use the menu.</Page>} />
         </Route>
       </Routes>

@@ -17,7 +17,7 @@ const TODAY = "2026-03-02";
 const UUID = /[0-9a-f-]{36}/;
 if (folder) mkdirSync(folder, { recursive: true });
 
-/** The routes of App.tsx that have been inspected. @type {Set<string>} */
+/** The routes of paths.ts that have been inspected. @type {Set<string>} */
 const seen = new Set();
 
 /**
@@ -417,7 +417,7 @@ test("each screen is accessible, fits a phone and shows no codes", async (contex
   });
 
   const routes = Array.from(
-    readFileSync(join(EXAMPLE, "src/App.tsx"), "utf8").matchAll(/path="([^"*]+)"/g),
+    readFileSync(join(EXAMPLE, "src/paths.ts"), "utf8").matchAll(/\("\/([^"]+)"\)/g),
     ([, route]) => route,
   );
   assert(routes.length > 30, "the routes were not read");

@@ -1,5 +1,6 @@
 // The council, its labels and the user's permissions. They are read once, and contain no child's data.
 import { all, api, body, server } from "./client";
+import { PERMISSIONS } from "./permissions";
 import type { Api } from "./types";
 
 const [me, council, lists] = await Promise.all([
@@ -14,7 +15,13 @@ export function can(permission: Api["Permission"]): boolean {
   return me.permissions.some((held) => held.permission === permission);
 }
 
-/** Whether the user answers for the children of a team or of the council. */
+/** Whether the user has the permission that an operation needs. A record's own `operations` say whether it is possible now. */
+export function canCall(operation: Api["Operation"]): boolean {
+  const permission = PERMISSIONS[operation];
+  return permission === undefined || can(permission);
+}
+
+/** Whether the user is responsible for the children of a team, or of the whole council. */
 export const isManager = me.roles.some((role) => role === "team_manager" || role === "head_of_service");
 
 /** The label of a code. If the named list lacks the code, the first list that has it gives the label. */
@@ -27,7 +34,7 @@ export function label(list: string, code: string | null | undefined): string {
   return code ?? "";
 }
 
-/** The codes with their labels, for a field. By default, those of the list that this council uses. */
+/** The choices of a form's field: codes with their labels. By default, the codes of the list that this council uses. */
 export function choices(list: string, codes = usedCodes(list)): [code: string, label: string][] {
   return [...new Set(codes)].map((code) => [code, label(list, code)]);
 }

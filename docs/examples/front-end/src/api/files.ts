@@ -20,7 +20,7 @@ const EXTENSIONS: Record<string, string> = {
 /** The media type of a list as CSV, with the same columns on each page. */
 export const TABLE = "text/csv; columns=fixed";
 
-/** Gives the browser a file, by default under the server's name. The browser's history keeps that, so it must not name a child. */
+/** Downloads a file, by default under the server's name. The browser's history keeps the name, so it must not name a child. */
 export async function download(path: string, name: string | undefined, mediaType: string): Promise<void> {
   const response = await get(path, mediaType);
   const given = response.headers.get("Content-Disposition")?.match(/filename="([^"]+)"/)?.[1];
@@ -37,23 +37,12 @@ function get(path: string, mediaType: string): Promise<Response> {
   return withToken((Authorization) => fetch(councilUrl + path, { headers: { Authorization, Accept: mediaType } }));
 }
 
-/** A long table comes in pages, each of which begins with the headings. */
+/** Fetches the remaining pages of a long CSV table, each of which repeats the headings. */
 async function pagesAfter(last: Response, path: string, mediaType: string): Promise<string[]> {
   const cursor = last.headers.get("Link")?.match(/[?&]cursor=([^&>]+)>; rel="next"/)?.[1];
   if (!cursor) return [];
   const response = await get(`${path}&cursor=${cursor}`, mediaType);
   return [(await response.text()).replace(/^[^\n]*\n/, ""), ...(await pagesAfter(response, path, mediaType))];
-}
-
-/** A path with those parameters that have a value. */
-export function withQuery(
-  path: string,
-  query: Record<string, string | string[] | number | boolean | undefined>,
-): string {
-  const pairs = Object.entries(query).flatMap(([name, values]) =>
-    [values].flat().flatMap((value) => (value ? [[name, String(value)]] : [])),
-  );
-  return pairs.length > 0 ? `${path}?${new URLSearchParams(pairs)}` : path;
 }
 
 /** Adds a file to a paper. It uses XMLHttpRequest, because fetch does not report an upload's progress. */

@@ -1,4 +1,4 @@
-// Reads for screens. Each waits with Suspense, and lasts for one visit to a screen.
+// Hooks with which screens read from the API. They wait with Suspense, and cache the result for one visit to a screen.
 import { QueryClient, useQueryClient, useSuspenseInfiniteQuery, useSuspenseQuery } from "@tanstack/react-query";
 import { useParams } from "react-router";
 import { useAddress, useIsReturn } from "../components/place";
@@ -8,16 +8,16 @@ import type { Api, ListPage } from "./types";
 /** The server audits reads, so none is repeated in the background. */
 const queries = { staleTime: Infinity, gcTime: Infinity, retry: false, networkMode: "always" } as const;
 
-// It is not React's state, which is lost when a first render has to wait.
+// The cache is not in React's state, because React discards state when a first render suspends.
 let visit: { key: string; reads: QueryClient } | undefined;
 
-/** The records of one visit to a screen. The next visit reads them afresh. */
+/** The cache for one visit to a screen, which `key` identifies. The next visit starts with an empty cache. */
 export function readsOf(key: string): QueryClient {
   if (visit?.key !== key) visit = { key, reads: new QueryClient({ defaultOptions: { queries } }) };
   return visit.reads;
 }
 
-/** The key names the result among the reads of one screen. */
+/** Reads once for each visit to a screen. `key` must differ from the keys of the screen's other reads. */
 export function useRead<Result>(key: string, read: () => Promise<Result>): Result {
   return useSuspenseQuery({ queryKey: [key], queryFn: read }).data;
 }
@@ -32,7 +32,7 @@ export interface Pages<Item> {
 /** The number of pages that each list last showed. */
 const pagesShown = new Map<string, number>();
 
-/** The pages of a list, and the first of them. A user who comes back to a row gets as many as they had. */
+/** Reads a list page by page. A user who returns to the list gets as many pages as they had loaded before. */
 export function usePages<Page extends ListPage<unknown>>(
   key: string,
   page: (cursor?: string) => Promise<{ data?: Page }>,
@@ -60,7 +60,7 @@ export function usePages<Page extends ListPage<unknown>>(
   };
 }
 
-/** The parts of the policy that have been read. They have no child's data, so they last until the page is loaded again. */
+/** The cache for the council's policy. The policy has no child's data, so it is kept until the page is reloaded. */
 const ofPolicy = new QueryClient({ defaultOptions: { queries } });
 
 export function usePolicy<Result>(key: string, read: () => Promise<Result>): Result {

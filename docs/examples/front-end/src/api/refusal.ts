@@ -37,26 +37,26 @@ export function nullOn(status: number): (failure: unknown) => null {
   };
 }
 
-/** Why one of a form's several requests failed. */
+/** The message of a failed request, for a form that sends several requests. */
 export function causeOf(failure: unknown): string {
   if (!(failure instanceof Error)) throw failure;
   return (failure instanceof Refusal && failure.problem.errors?.[0]?.message) || failure.message;
 }
 
-/** What a form with several requests has done and not done. Each message is a line of its summary of errors. */
+/** The error of a form that saved only some of its requests. Each message becomes a line of the summary of errors. */
 export function partlySaved(messages: string[]): Refusal {
   return new Refusal(422, {
     errors: messages.map((message) => ({ in: "body", pointer: "", code: "invalid", message })),
   });
 }
 
-/** The warnings for which the server has refused a request with `refuseIfUnusual`; none if it has a real mistake. */
+/** The warnings because of which the server refused a request sent with `refuseIfUnusual`. Empty if there is a real error. */
 export function warningsOf(failure: unknown): Api["FieldError"][] {
   const errors = (failure instanceof Refusal && failure.problem.errors) || [];
   return errors.every(({ code }) => code === "unusual") ? errors : [];
 }
 
-/** Such a refusal in a screen's own words, which can name the child. */
+/** Creates a refusal that `warningsOf` recognises, so that a screen can word the warnings itself and name the child. */
 export function unusual(messages: string[]): Refusal {
   return new Refusal(422, {
     errors: messages.map((message) => ({ in: "body", pointer: "", code: "unusual", message })),

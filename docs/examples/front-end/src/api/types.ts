@@ -18,7 +18,7 @@ type WithoutCouncil<Operation> = Operation extends { parameters: infer All exten
 
 type PathOf<Ids> = keyof Ids extends never ? { path?: never } : { path: Ids };
 
-/** The library's own type accepts a parameter or a field that the request does not have. This one refuses it. */
+/** A stricter type for the client: openapi-fetch's own type accepts parameters and fields that the request does not have. */
 export type Client<Paths extends Record<keyof Paths, object>> = {
   [Method in "get" | "post" | "put" | "patch" | "delete" as Uppercase<Method>]: <Path extends PathsWith<Paths, Method>>(
     path: Path,

@@ -1,15 +1,16 @@
 import type { ReactNode } from "react";
-import { Link } from "react-router";
+import type { Address } from "../paths";
+import { Link } from "./links";
 import type { LinkState } from "./place";
 
 interface Props {
-  to: string;
-  /** Whether the record offers this step. */
+  to: Address;
+  /** The button is hidden if this is false, usually because the record does not offer the operation. */
   when?: boolean;
-  /** Whether it is the step that the user most likely wants. */
+  /** Whether to highlight the button as the step that the user most likely wants. */
   isMain?: boolean;
-  /** The list to which its form leads back. */
-  from?: string;
+  /** The screen to return to after the form is saved or cancelled. */
+  from?: Address;
   children: string;
 }
 

@@ -1,10 +1,11 @@
 import type { ReactElement, ReactNode } from "react";
-import { Link } from "react-router";
 import { label } from "../api/council";
 import type { Pages } from "../api/read";
 import type { Api } from "../api/types";
 import { ageOf, count, day, joined, nameOf } from "../format";
+import { paths } from "../paths";
 import { Folded } from "./Folded";
+import { Link } from "./links";
 import { Reason } from "./Reason";
 import { Table } from "./Table";
 import { WayLink } from "./WayLink";
@@ -34,12 +35,12 @@ function child(row: Row): ReactElement {
   ];
   return (
     <>
-      <Link to={`/children/${row.caseId}`}>{nameOf(row)}</Link>{" "}
+      <Link to={paths.child(row.caseId)}>{nameOf(row)}</Link>{" "}
       {row.isNew && <strong className="govuk-tag">Newly overdue</strong>}
       <span className="quiet typed">{joined(about, "\n")}</span>
       {row.siblings?.map((sibling) => (
         <span className="quiet" key={sibling.caseId}>
-          Sibling: <Link to={`/children/${sibling.caseId}`}>{nameOf(sibling.child)}</Link>
+          Sibling: <Link to={paths.child(sibling.caseId)}>{nameOf(sibling.child)}</Link>
         </span>
       ))}
     </>
@@ -66,12 +67,12 @@ function titles(all: Api["OverdueReason"][]): string {
   return joined([...new Set(all.map(({ title }) => title))], "; ");
 }
 
-/** The actions of a row: what, who and by when. Those that were lately dropped or done come last. */
+/** Lists the actions agreed for a row's child: what, who and by when. Recently dropped or completed actions come last. */
 export function agreed(row: Row): ReactNode {
   return [...(row.agreed ? [row.agreed] : []), ...row.furtherAgreed, ...row.agreedAndDropped, ...row.agreedAndDone].map(
     ({ followUpId, text, who, dueOn, isLate, completedOn, note, putOffFrom, droppedOn, reason }) => (
       <p className="agreed" key={followUpId}>
-        <WayLink way={{ to: `/follow-ups/${followUpId}`, name: text }} />
+        <WayLink way={{ to: paths.task(followUpId), name: text }} />
         <span className="quiet">{who}</span>
         {completedOn ? (
           <span className="quiet">

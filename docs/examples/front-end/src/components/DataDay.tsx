@@ -4,7 +4,7 @@ import { day, daysBefore } from "../format";
 
 type Days = Pick<Api["OverdueSummary"], "asOf" | "knownTo"> & { oldDataEndsOn?: string | null };
 
-/** Says so if the case system's data is older than a nightly import leaves it. */
+/** Warns if the case system's data is over three days old, which a working nightly import would prevent. */
 export function DataDay({ asOf, knownTo, oldDataEndsOn }: Days): ReactNode {
   const last = oldDataEndsOn ?? knownTo;
   if (!last || last >= daysBefore(asOf, 3)) return null;

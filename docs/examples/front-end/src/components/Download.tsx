@@ -3,7 +3,7 @@ import type { ReactElement, ReactNode } from "react";
 import { download } from "../api/files";
 
 interface Props {
-  /** The path below the council's address. */
+  /** The file's path in the API, after /v1/councils/{council}. */
   path: string;
   /** The name of the file, without its extension. Default: the server's name. */
   name?: string;

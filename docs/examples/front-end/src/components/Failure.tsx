@@ -1,9 +1,10 @@
 import { Component, type ReactNode } from "react";
+import { outerPaths } from "../paths";
 import { Heading } from "./Heading";
 
 interface Props {
   isWholePage?: boolean;
-  /** Reads the screen again. */
+  /** Loads the screen's data again. */
   retry?: () => void;
   /** What else the user can do, below the button. */
   help?: ReactNode;
@@ -27,7 +28,7 @@ export class Failure extends Component<Props, { error?: Error }> {
       <>
         <Heading>This page cannot be shown</Heading>
         {message}
-        <button className="govuk-button" onClick={retry ?? (() => location.assign("/"))}>
+        <button className="govuk-button" onClick={retry ?? (() => location.assign(outerPaths.start))}>
           Try again
         </button>
         {help}

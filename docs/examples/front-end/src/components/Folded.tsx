@@ -4,12 +4,12 @@ import { Failure } from "./Failure";
 interface Props {
   title: string;
   className?: string;
-  /** Whether its content reads from the server, and so waits until the user opens it. */
+  /** Whether the content sends requests. If so, it is rendered only once the user opens it. */
   reads?: boolean;
   children: ReactNode;
 }
 
-/** Content that few users need. */
+/** A collapsed section, for content that few users need. */
 export function Folded({ title, className = "", reads, children }: Props): ReactElement {
   const [wasOpened, setOpened] = useState(false);
   return (

@@ -1,24 +1,26 @@
 import { QueryClientProvider } from "@tanstack/react-query";
 import { type MouseEvent, type ReactElement, Suspense } from "react";
-import { NavLink, Outlet, useLocation, useNavigate } from "react-router";
+import { Outlet, useLocation } from "react-router";
 import { can, council, isManager } from "../api/council";
 import { readsOf } from "../api/read";
+import { type Address, paths } from "../paths";
 import { signOut } from "../session/lock";
 import { session } from "../session/session";
 import { Failure } from "./Failure";
+import { NavLink, useNavigate } from "./links";
 
-const MENU: [address: string, name: string, isShown: boolean][] = [
-  ["/overview", "Overview", can("exceptions.read") && (isManager || can("reports.read"))],
-  ["/tasks", "My work", true],
-  ["/weekly-list", "Weekly list", can("exceptions.read")],
-  ["/trackers", "Trackers", can("exceptions.read") && council.hasTrackers],
-  ["/children", "Find a child", can("cases.read")],
-  ["/sittings", "Sittings", can("panel.read")],
-  ["/members", "Panel members", can("panel.read")],
-  ["/reports", "Reports", can("reports.read")],
-  ["/set-aside", "Rules set aside", can("exceptions.count") && !can("exceptions.read")],
-  ["/cover", "Cover for leave", can("cases.write")],
-  ["/access", "Access to cases", can("access.manage")],
+const MENU: [address: Address, name: string, isShown: boolean][] = [
+  [paths.overview(), "Overview", can("exceptions.read") && (isManager || can("reports.read"))],
+  [paths.myWork(), "My work", true],
+  [paths.weeklyList(), "Weekly list", can("exceptions.read")],
+  [paths.trackers(), "Trackers", can("exceptions.read") && council.hasTrackers],
+  [paths.findChild(), "Find a child", can("cases.read")],
+  [paths.sittings(), "Sittings", can("panel.read")],
+  [paths.members(), "Panel members", can("panel.read")],
+  [paths.reports(), "Reports", can("reports.read")],
+  [paths.setAside(), "Rules set aside", can("exceptions.count") && !can("exceptions.read")],
+  [paths.cover(), "Cover for leave", can("cases.write")],
+  [paths.accessList(), "Access to cases", can("access.manage")],
 ];
 
 export function Layout(): ReactElement {
@@ -59,7 +61,7 @@ export function Layout(): ReactElement {
       </main>
       {accessibilityStatement && (
         <footer className="govuk-width-container footer">
-          {/* Leaving this page would lose its drafts. */}
+          {/* A new tab, because leaving this page would lose the unsaved forms. */}
           <a href={accessibilityStatement} target="_blank" rel="noreferrer">
             Accessibility statement (opens in a new tab)
           </a>

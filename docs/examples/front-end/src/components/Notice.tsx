@@ -1,13 +1,15 @@
-// The message that follows a saved form. It is passed in memory, because the browser stores a link's state.
+// The banner that confirms a saved form. Its text is passed in memory, because the browser would store a link's state
+// on disk.
 import { type ReactNode, useEffect, useState } from "react";
-import { Link } from "react-router";
 import { joined, prose } from "../format";
+import type { Address } from "../paths";
+import { Link } from "./links";
 
 interface Message {
   message: string;
   warnings?: { message: string; nextStep?: string | null }[] | null;
-  /** On a list, what the form was about, and the address of what it saved if that has a screen of its own. */
-  fromRow?: { about?: string; record?: string };
+  /** Set if the user returns to a list: whom the form was about, and the address of the saved record if it has a screen. */
+  fromRow?: { about?: string; record?: Address };
 }
 
 let waiting: Message | undefined;
@@ -17,7 +19,7 @@ export function announce(message: Message): void {
   waiting = message;
 }
 
-/** A list opens at a row, so there the message stays in view. */
+/** Shows the announced message. A list scrolls back to the user's row, so on a list the banner is pinned in view. */
 export function Notice(): ReactNode {
   const [notice, setNotice] = useState(waiting);
   useEffect(() => void (waiting = undefined), []);

@@ -10,7 +10,7 @@ export interface Offers {
   notOffered?: Api["UnofferedOperation"][] | null;
 }
 
-/** Shows a form if the record offers its operation, and otherwise says why not. */
+/** Shows its form if the record's `operations` include the given operation, and otherwise says why the form is unavailable. */
 export function Offered({
   by,
   operation,
@@ -23,7 +23,7 @@ export function Offered({
   const { pathname } = useLocation();
   if (by.operations.includes(operation)) return children;
   const reason = by.notOffered?.find((entry) => entry.operation === operation)?.reason;
-  // A colleague may have taken the step while the user typed.
+  // A colleague may have taken the step while the user typed, so show what was typed instead of losing it.
   const unsaved = [...drafts].filter(([address]) => address.startsWith(`${pathname}#`));
   return (
     <>

@@ -1,6 +1,7 @@
 import type { ReactElement, ReactNode } from "react";
-import { Link } from "react-router";
+import type { Address } from "../paths";
 import { Heading } from "./Heading";
+import { Link } from "./links";
 import { Notice } from "./Notice";
 import { RETURN, useOrigin } from "./place";
 import { Unsaved } from "./Unsaved";
@@ -11,7 +12,7 @@ interface Props {
   /** The heading, if it is not the title. */
   heading?: string;
   caption?: string;
-  back?: [address: string, name: string];
+  back?: [address: Address, name: string];
   children: ReactNode;
 }
 

@@ -3,6 +3,7 @@ import { useLocation } from "react-router";
 import { can, label } from "../api/council";
 import type { Api } from "../api/types";
 import { day, joined, prose } from "../format";
+import { paths } from "../paths";
 import { howToTake, waysOfStep, wayToAccept, wayToAgree, wayToChallenge } from "../steps";
 import { WayLink } from "./WayLink";
 
@@ -11,11 +12,11 @@ type One = Api["OverdueReason"];
 interface Props {
   caseId: string;
   reason: One;
-  /** Further reasons that the same step ends. */
+  /** The child's other reasons that the same step would end. They are shown together with `reason`. */
   sharing?: One[];
   /** Whether the user can ask for an action about the child. */
   canAgree?: boolean;
-  /** Whether another reason of the row has the link for that. */
+  /** Whether this is not the row's first reason. Only the first has the link to agree an action. */
   isFurther?: boolean;
 }
 
@@ -34,11 +35,11 @@ export function Reason({ caseId, reason, sharing = [], canAgree, isFurther }: Pr
     ...(canAgree && !isFurther ? [wayToAgree(caseId)] : []),
     ...(canAgree && reason.acceptedIn && !can("actions.write") ? [wayToChallenge(caseId, reason.acceptedIn)] : []),
     ...(reason.acceptedIn
-      ? [{ to: `/exception-reports/${reason.acceptedIn}`, name: "See why, and who accepted it" }]
+      ? [{ to: paths.exceptionReport(reason.acceptedIn), name: "See why, and who accepted it" }]
       : []),
     ...wayToAccept(all, caseId),
     ...(reason.acceptedEarlierIn
-      ? [{ to: `/exception-reports/${reason.acceptedEarlierIn}`, name: "It was accepted before: see why" }]
+      ? [{ to: paths.exceptionReport(reason.acceptedEarlierIn), name: "It was accepted before: see why" }]
       : []),
   ];
   return (
@@ -71,7 +72,7 @@ const KINDS: Partial<Record<Api["ListKind"], [name: string, colour: string]>> = 
   resolved: ["Resolved", "green"],
 };
 
-/** Whether a reason is about the law, and how late it is. */
+/** The tag that says whether a reason is a breach of the law, followed by how late the child is. */
 function Gravity({ reason }: { reason: One }): ReactNode {
   const { list, basis, title, overdueFor, dueOn, acceptedUntil } = reason;
   const isBreach = list === "overdue" && basis === "law";

@@ -19,7 +19,7 @@ function SentFacts({ facts }: { facts: Record<string, unknown> }): ReactElement 
   );
 }
 
-/** A row of a summary, which is left out if there are no answers. */
+/** The same answers as a row for `Summary`, which leaves the row out if there are none. */
 export function sentFactsRow(facts: Record<string, unknown> | null | undefined): [string, ReactElement | false] {
   return ["Also recorded", !!facts && Object.keys(facts).length > 0 && <SentFacts facts={facts} />];
 }

@@ -1,9 +1,10 @@
 import type { ReactElement } from "react";
-import { Link } from "react-router";
 import { panelName } from "../api/council";
 import type { Pages } from "../api/read";
 import type { Api } from "../api/types";
 import { day, joined } from "../format";
+import { paths } from "../paths";
+import { Link } from "./links";
 import { Table } from "./Table";
 import { Tag } from "./Tag";
 
@@ -15,7 +16,7 @@ export function SittingRows({ rows, empty }: { rows: Row[] | Pages<Row>; empty: 
       rows={rows}
       empty={empty}
       columns={{
-        Date: ({ id, heldOn }) => <Link to={`/sittings/${id}`}>{day(heldOn)}</Link>,
+        Date: ({ id, heldOn }) => <Link to={paths.sitting(id)}>{day(heldOn)}</Link>,
         Panel: ({ panel }) => panelName(panel),
         "Time and place": ({ startTime, location }) => joined([startTime, location]),
         Status: ({ status }) => <Tag status={status} />,

@@ -4,12 +4,12 @@ import { Tag } from "./Tag";
 
 type Code = Api["BookingSummary"]["standing"];
 
-/** Whether more is awaited than the usual hearing. */
+/** Whether a request waits for a decision on a recommendation, or for the panel to ratify an urgent decision. */
 export function isAwaited(standing: Code): standing is "awaiting_decision" | "awaiting_ratification" {
   return standing === "awaiting_decision" || standing === "awaiting_ratification";
 }
 
-/** Where a request stands. A booking's own status also shows if it has left the agenda, or nothing else is awaited. */
+/** Tags a request with what it waits for. The booking's status is shown if it waits for nothing, or has left the agenda. */
 export function Standing({ standing, status }: { standing: Code; status?: string | null }): ReactNode {
   if (!isAwaited(standing)) return status && <Tag status={status} />;
   return (

@@ -9,7 +9,7 @@ interface Props<Row> {
   empty: string;
   /** Whether the cells after the first have paragraphs, and so need most of the width. */
   isWordy?: boolean;
-  /** The id by which a list finds a row again. */
+  /** Gives a row's id, with which `List` scrolls back to the row when the user returns. */
   idOf?: (row: Row) => string;
 }
 

@@ -18,7 +18,7 @@ const COLOURS = {
   grey: ["cancelled", "closed", "corrected", "dropped", "replaced", "skipped", "taken_back", "withdrawn"],
 };
 
-/** Plainer words than the server's labels. */
+/** Plainer words for some statuses, which replace the server's labels. */
 const WORDS: Record<string, string> = {
   awaiting_decision: "Waiting for the decision",
   awaiting_ratification: "Waiting for ratification",

@@ -1,12 +1,13 @@
 import type { ReactElement } from "react";
-import { Link } from "react-router";
 import { api } from "../api/client";
 import { label } from "../api/council";
 import { type Pages, usePages } from "../api/read";
 import type { operations } from "../api/schema";
 import type { Api } from "../api/types";
 import { day, nameOf, prose } from "../format";
+import { paths } from "../paths";
 import { isOpen, pageOfChild, postOf, wayOfTask } from "../steps";
+import { Link } from "./links";
 import { Table } from "./Table";
 import { WayLink } from "./WayLink";
 
@@ -20,7 +21,7 @@ export function useTasks(filter: Filter): Pages<Api["TaskView"]> {
   );
 }
 
-/** The tasks that match a filter. Each opens the screen that ends it. */
+/** The tasks that match a filter. Each links to the screen on which it is completed. */
 export function TaskRows({ filter, empty }: { filter: Filter; empty: string }): ReactElement {
   const tasks = useTasks(filter);
   return (
@@ -40,9 +41,12 @@ export function TaskRows({ filter, empty }: { filter: Filter; empty: string }): 
   );
 }
 
-/** A task that was given to a colleague can stay on its post's list too, so that list names the assignee. */
+/**
+ * A task's title as a link. A task that is assigned to one person can stay on their colleagues' list, so the assignee
+ * is named.
+ */
 function title(task: Api["TaskView"], assignee?: string | null): ReactElement {
-  const page = `/follow-ups/${task.id}`;
+  const page = paths.task(task.id);
   const way = isOpen(task.followUp) ? wayOfTask(task) : undefined;
   return (
     <>
@@ -59,7 +63,9 @@ function title(task: Api["TaskView"], assignee?: string | null): ReactElement {
 }
 
 function child(task: Api["TaskView"]): ReactElement | null {
-  return task.followUp.caseId ? <Link to={pageOfChild(task.followUp)}>{nameOf(task)}</Link> : null;
+  return task.followUp.caseId ? (
+    <Link to={pageOfChild(task.followUp.caseId, task.followUp)}>{nameOf(task)}</Link>
+  ) : null;
 }
 
 function due({ followUp }: Api["TaskView"]): ReactElement | string {

@@ -1,6 +1,7 @@
 import { type ReactNode, useReducer } from "react";
 import { useLocation } from "react-router";
 import { drafts } from "../forms/drafts";
+import { visited } from "../paths";
 import { WayLink } from "./WayLink";
 
 /** Names the forms on other screens that the user has begun and not saved. */
@@ -19,7 +20,7 @@ export function Unsaved(): ReactNode {
     return (
       <p className="unsaved inline" key={address}>
         <strong>Not saved yet:</strong>
-        <WayLink way={{ to, name: title, choice }} />
+        <WayLink way={{ to: visited({ pathname: to }), name: title, choice }} />
         <button className="link" onClick={() => discard(address)}>
           Discard <span className="govuk-visually-hidden">{title}</span>
         </button>

@@ -1,17 +1,17 @@
 import { type ReactElement, use } from "react";
-import { Link } from "react-router";
 import { preselect } from "../forms/Choice";
 import type { Way } from "../steps";
+import { Link } from "./links";
 import { type LinkState, ListAddress } from "./place";
 
 interface Props {
   way: Way;
   className?: string;
-  /** Tells a screen reader's user which of several links with one name this is. */
+  /** Added to the link's name for screen readers, to tell apart several links with the same text. */
   about?: string;
 }
 
-/** A link to a screen, which also answers that screen's first question. From a list, the screen's form leads back to it. */
+/** A link that also preselects the answer to its screen's first question. Inside a `List`, the form leads back to that list. */
 export function WayLink({ way: { to, name, choice }, className, about }: Props): ReactElement {
   const state: LinkState = { from: use(ListAddress) };
   return (

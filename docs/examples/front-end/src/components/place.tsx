@@ -1,40 +1,42 @@
-// Brings the user back to the row from which they opened a form or a child. It is only in memory.
+// Remembers the row of a list that the user clicked, and scrolls back to it when they return. This is kept only in
+// memory.
 import { createContext, type MouseEvent, type ReactElement, type ReactNode, useEffect } from "react";
 import { useLocation, useNavigationType } from "react-router";
+import { type Address, visited } from "../paths";
 
+/** Where the user was when they left a list. */
 interface Place {
-  address: string;
+  address: Address;
   /** The name of the list's screen. */
   name: string;
-  /** The id of the row that was clicked, and then those of the rows after it and before it, in case it has gone. */
+  /** The id of the clicked row, then the ids of the rows after it and before it, to fall back on if that row has gone. */
   rows: string[];
 }
 
 let place: Place | undefined;
 
-/** What a link keeps in the browser's history. It has only a list's address, which names no child. */
+/** The state that a link stores in the browser's history. `from` is the address of a list, which names no child. */
 export interface LinkState {
-  from?: string;
+  from?: Address;
   isReturn?: boolean;
 }
 
 export const RETURN: LinkState = { isReturn: true };
 
 /** The address of the list that surrounds a link. */
-export const ListAddress = createContext<string | undefined>(undefined);
+export const ListAddress = createContext<Address | undefined>(undefined);
 
-export function useAddress(): string {
-  const { pathname, search } = useLocation();
-  return pathname + search;
+export function useAddress(): Address {
+  return visited(useLocation());
 }
 
-/** The list whose row opened this screen. */
-export function useOrigin(): string | undefined {
+/** The address of the list from which the user opened this screen, if any. */
+export function useOrigin(): Address | undefined {
   return (useLocation().state as LinkState | null)?.from;
 }
 
-/** The last list, if the user left it by this row. */
-export function listOfRow(id: string): [address: string, name: string] | undefined {
+/** The address and name of the list that the user last left, if they left it by clicking the row with this id. */
+export function listOfRow(id: string): [address: Address, name: string] | undefined {
   return place?.rows[0] === id ? [place.address, place.name] : undefined;
 }
 
@@ -44,7 +46,7 @@ export function useIsReturn(): boolean {
   return place?.address === address && (how === "POP" || (state as LinkState | null)?.isReturn === true);
 }
 
-/** Surrounds the rows of a screen. Each has its id in `data-row`. */
+/** Wraps a screen's rows, to remember which one the user clicks. Each row must have its id in `data-row`. */
 export function List({ name, children }: { name: string; children: ReactNode }): ReactElement {
   const address = useAddress();
   const isReturn = useIsReturn();

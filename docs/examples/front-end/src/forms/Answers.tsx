@@ -3,7 +3,7 @@ import { Summary } from "../components/Summary";
 import { day, inWords, moment } from "../format";
 import { choiceOf, fieldsOf, isBlank, partOf, type Schema, titleOf, type Values } from "./schema";
 
-/** The answers of a form, to read. */
+/** Shows the answers of a form as read-only text. */
 export function Answers({ schema, value }: { schema: Schema | undefined; value: unknown }): ReactNode {
   if (Array.isArray(value)) {
     return value.map((item, index) => (

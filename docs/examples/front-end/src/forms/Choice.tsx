@@ -6,7 +6,10 @@ import type { Choices } from "./schema";
 
 const MAX_RADIOS = 8;
 
-/** The answers by the address of their screen. A code such as a finding's tells something of a child, so it is not in the URL. */
+/**
+ * The chosen answers, by the address of their screen. They are not in the URL, because a code can reveal something
+ * about a child.
+ */
 const chosen = new Map<string, string | undefined>();
 
 /** Answers the question of another screen, before a link opens it. */
@@ -21,7 +24,7 @@ export function preselected(address: string): string | undefined {
 interface Props<Code extends string> {
   title: string;
   choices: Choices<Code>;
-  /** Tells apart a screen's further questions from its first. */
+  /** Needed if a screen has several such questions, for all but the first. */
   name?: string;
   /** The answer to begin with. */
   suggested?: NoInfer<Code>;

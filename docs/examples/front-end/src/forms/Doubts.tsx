@@ -5,7 +5,7 @@ interface Props {
   onConfirm(): void;
 }
 
-/** Asks about answers that are unusual, but can be meant. It has its own button, so a double click cannot confirm them. */
+/** Asks the user to confirm unusual answers. It has its own button, so that a double click on Save cannot confirm them. */
 export function Doubts({ doubts, onConfirm }: Props): ReactElement {
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => box.current?.focus(), [doubts]);

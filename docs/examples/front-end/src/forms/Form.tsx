@@ -1,11 +1,13 @@
 import type { UiSchema } from "@rjsf/utils";
 import { useQueryClient } from "@tanstack/react-query";
 import { type ReactElement, type ReactNode, useRef, useState } from "react";
-import { Link, useLocation, useNavigate } from "react-router";
+import { useLocation } from "react-router";
 import { Refusal, warningsOf } from "../api/refusal";
+import { Link, useNavigate } from "../components/links";
 import { announce } from "../components/Notice";
 import { RETURN, useOrigin } from "../components/place";
 import { joined } from "../format";
+import type { Address } from "../paths";
 import { Answers } from "./Answers";
 import { preselected } from "./Choice";
 import { Doubts } from "./Doubts";
@@ -23,7 +25,7 @@ export interface Guards {
 
 /** The screen to open after saving, unless the form was opened from a row of a list, and what to tell the user there. */
 export interface Saved {
-  to: string;
+  to: Address;
   message: string;
   warnings?: { message: string; nextStep?: string | null }[] | null;
 }
@@ -39,8 +41,8 @@ interface Props<Body> {
   /** The pointer of the answers in the request, if they are not its whole body. */
   within?: string;
   button: string;
-  cancel: string;
-  /** What is unusual about the answers. The user must confirm it before they are saved. */
+  cancel: Address;
+  /** Returns what is unusual about the answers. The user must confirm it before they are saved. */
   doubts?(answers: Body): string[] | Promise<string[]>;
   /** The form to show, if some choices depend on other answers. */
   shownFor?(values: Partial<Body>): Schema;
@@ -111,7 +113,7 @@ function DraftForm<Body>(props: Props<Body> & { address: string }): ReactElement
       }
       const header = { "Idempotency-Key": draft.idempotencyKey, "If-Match": draft.etag ?? etag ?? "*" };
       const request = props.asksIfUnusual ? { ...answers, refuseIfUnusual: !isConfirmed } : answers;
-      // The server checks the answers against the type.
+      // The cast is safe, because the server validates the answers.
       const saved = await props.save(request as Body, header, draft.recorded as Body, isConfirmed);
       drafts.delete(address);
       if (props.inPlace) return props.inPlace.onSaved(saved);

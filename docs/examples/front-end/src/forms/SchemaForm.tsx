@@ -26,7 +26,7 @@ const widgets = { CheckboxWidget: YesOrNo, SelectWidget: Select, TimeWidget: Tim
 interface Props {
   schema: Schema;
   uiSchema?: UiSchema;
-  /** Begin with `defaultsOf(schema)`. */
+  /** The current answers. A new form must begin with `defaultsOf(schema)`. */
   values: Values;
   errors: FormError[];
   onChange(values: Values, isByUser: boolean): void;
@@ -60,7 +60,7 @@ export function SchemaForm({ schema, uiSchema, values, errors, onChange, onSubmi
   );
 }
 
-/** The library would merge a default into the answers again: one person's interests into the next row of a list, for example. */
+/** Removes a field's default, which the library would merge into the answers again, such as into each new row of a list. */
 function withoutDefault(field: Schema): Schema {
   const { default: _, ...rest } = field;
   return field.type === "boolean" || field.readOnly ? field : rest;

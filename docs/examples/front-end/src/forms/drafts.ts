@@ -14,5 +14,5 @@ export interface Draft {
   choice?: string;
 }
 
-/** By the address of the screen, followed by "#" and the name of the form. */
+/** The drafts, by the address of the screen followed by "#" and the name of the form. */
 export const drafts = new Map<string, Draft>();

@@ -21,7 +21,7 @@ export const time = (title: string): Schema => ({ ...text(title), format: "time"
 export const number = (title: string): Schema => ({ type: "integer", title });
 export const tick = (title: string): Schema => ({ type: "boolean", title, default: false });
 
-/** Make it required, so that it begins with one row. A row that stays empty is not sent. */
+/** A list of names. Make the field required, so that it begins with one row. A row that stays empty is not sent. */
 export function names(title: string, description?: string): Schema {
   return { type: "array", title, description, minItems: 1, items: text("Name") };
 }
@@ -45,7 +45,7 @@ export function anyOf(title: string, choices: Choices): Schema {
 /** Questions for some fields of a request. A field that is `false` is left out. */
 export type Fields<Body> = { [Name in keyof Body]?: Schema | false };
 
-/** It has no real field, so a call that does not name its request's type fails to compile. */
+/** The default type of a request. It has no real field, so a call that does not name its request's type fails to compile. */
 type Unnamed = { nameTheTypeOfTheRequest: never };
 
 /** A form, or a group of fields, such as `object<Api["ChangeReason"]>({ reason: text("Reason") })`. */

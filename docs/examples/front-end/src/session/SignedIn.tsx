@@ -1,6 +1,7 @@
 import { lazy, type ReactElement, Suspense, useState } from "react";
 import { Failure } from "../components/Failure";
 import { Heading } from "../components/Heading";
+import { outerPaths } from "../paths";
 import { signOut, unlock, useIsLocked, watch } from "./lock";
 import { session } from "./session";
 
@@ -78,7 +79,7 @@ function SignedOut(): ReactElement {
   return (
     <main className="govuk-width-container govuk-main-wrapper">
       <Heading>You have signed out</Heading>
-      <a className="govuk-button" href="/">
+      <a className="govuk-button" href={outerPaths.start}>
         Sign in
       </a>
     </main>

@@ -4,7 +4,7 @@ import { session } from "./session";
 const IDLE_TIMEOUT_MS = (session.config.idleMinutes ?? 15) * 60_000;
 const SHARE_INTERVAL_MS = 1000;
 
-/** A sleeping tab gets no messages, so the time is in storage. One user's work must not keep another's tab open. */
+/** The storage key through which tabs share that time, because a sleeping tab gets no messages. Each user has their own key. */
 const SHARED = `lastInputAt:${session.userId}`;
 
 let lastInputAt = Date.now();
@@ -17,7 +17,7 @@ export function noteInput(): void {
   localStorage.setItem(SHARED, String(sharedAt));
 }
 
-/** Timers stop while a laptop sleeps, so the clock decides. */
+/** Compares times instead of using a timer, because timers stop while a laptop sleeps. */
 export function isIdle(): boolean {
   const isOld = (time: number): boolean => Date.now() - time > IDLE_TIMEOUT_MS;
   return isOld(lastInputAt) && isOld(Number(localStorage.getItem(SHARED)) || 0);

@@ -1,6 +1,7 @@
 // Locks the screen until the same user has signed in again. The page stays in memory, with its drafts.
 import { useSyncExternalStore } from "react";
 import { drafts } from "../forms/drafts";
+import { outerPaths } from "../paths";
 import { isIdle, noteInput } from "./idle";
 import { session } from "./session";
 
@@ -22,7 +23,7 @@ export function lock(): Promise<void> {
 /** Returns false if the provider did not ask the user to prove who they are. */
 export async function unlock(): Promise<boolean> {
   const outcome = await session.signInAgain();
-  if (outcome === "another user") leave("/");
+  if (outcome === "another user") leave(outerPaths.start);
   if (outcome === "same user") {
     unlocked = undefined;
     noteInput();
@@ -47,14 +48,14 @@ export function watch(): void {
   const check = (): void => void (isIdle() && lock());
   const onInput = (): void => {
     check();
-    // Anyone can move the mouse over a locked screen.
+    // Input does not count while the screen is locked, because anyone can move the mouse.
     if (!unlocked) noteInput();
   };
   setInterval(check, 1000);
   for (const type of ["keydown", "pointerdown", "pointermove", "wheel", "input"]) {
     addEventListener(type, onInput, { capture: true, passive: true });
   }
-  otherTabs.addEventListener("message", () => leave("/signed-out"));
+  otherTabs.addEventListener("message", () => leave(outerPaths.signedOut));
   // The Back button can restore a page from the browser's memory after its user has signed out.
   addEventListener("pagehide", () => (document.body.hidden = true));
   addEventListener("pageshow", (event) => event.persisted && location.reload());

@@ -7,15 +7,16 @@ import {
   UserManager,
   WebStorageStateStore,
 } from "oidc-client-ts";
+import { outerPaths } from "../paths";
 import { acceptProof, demandProof, isProofDemanded } from "./proof";
 import type { Config, Session } from "./types";
 
 const TIMEOUT_SECONDS = 30;
 
-/** The error codes with which a provider refuses a request, such as `invalid_grant`. Other codes are its own faults. */
+/** The error codes with which a provider refuses a request, such as `invalid_grant`. Any other code means that it has failed. */
 const REFUSAL = /^(access|invalid|unauthorized|unsupported)_|_required$/;
 
-/** The page is being replaced, so there is nothing to show. */
+/** A promise that never settles, to return while the browser is leaving this page. */
 const leaving = new Promise<never>(() => undefined);
 
 export async function start(): Promise<Session> {
@@ -24,15 +25,15 @@ export async function start(): Promise<Session> {
     authority: config.provider.authority,
     client_id: config.provider.clientId,
     scope: config.provider.scope,
-    redirect_uri: `${location.origin}/signed-in`,
-    post_logout_redirect_uri: `${location.origin}/signed-out`,
+    redirect_uri: `${location.origin}${outerPaths.signedIn}`,
+    post_logout_redirect_uri: `${location.origin}${outerPaths.signedOut}`,
     userStore: new WebStorageStateStore({ store: new InMemoryWebStorage() }),
     automaticSilentRenew: false,
     // Otherwise the library removes `auth_time`.
     filterProtocolClaims: false,
     requestTimeoutInSeconds: TIMEOUT_SECONDS,
   });
-  const user = location.pathname === "/signed-out" ? null : await signIn(manager).catch(explain);
+  const user = location.pathname === outerPaths.signedOut ? null : await signIn(manager).catch(explain);
   let renewal: Promise<string | undefined> | undefined;
   /** The ID token before the last renewal, for signing out if the provider sent no new one. */
   let earlierIdToken: string | undefined;
@@ -87,7 +88,7 @@ export async function start(): Promise<Session> {
       const idToken = (await manager.getUser())?.id_token ?? earlierIdToken;
       await forget();
       // The provider may be unreachable, or have no page for signing out.
-      await manager.signoutRedirect({ id_token_hint: idToken }).catch(() => location.replace("/signed-out"));
+      await manager.signoutRedirect({ id_token_hint: idToken }).catch(() => location.replace(outerPaths.signedOut));
     },
   };
 }
@@ -111,7 +112,7 @@ async function readConfig(): Promise<Config> {
 }
 
 async function signIn(manager: UserManager): Promise<User> {
-  if (location.pathname !== "/signed-in") {
+  if (location.pathname !== outerPaths.signedIn) {
     await manager.clearStaleState();
     await manager.signinRedirect({
       state: location.pathname + location.search,
@@ -121,11 +122,11 @@ async function signIn(manager: UserManager): Promise<User> {
     return leaving;
   }
   const answer = location.href;
-  history.replaceState(null, "", "/");
+  history.replaceState(null, "", outerPaths.start);
   const user = await manager.signinCallback(answer);
-  // A pop-up has passed the answer to the page that opened it.
+  // This window is the sign-in pop-up, and has passed the provider's answer to the page that opened it.
   if (!user) return leaving;
-  // Without tokens, the first request locks the screen.
+  // If the user was not asked to authenticate, drop the tokens. The first request then locks the screen.
   if (!acceptProof(user.profile)) await manager.removeUser();
   history.replaceState(null, "", location.origin + String(user.state));
   return user;

@@ -1,11 +1,12 @@
-// Remembers that the user must prove again who they are, and checks that they have.
+// Remembers that the screen was locked, and checks that the user has really authenticated at the identity provider
+// since.
 import type { IdTokenClaims } from "oidc-client-ts";
 
 /** This key in the browser's storage has the time of the last lock, so that a reload cannot end a lock. */
 const MUST_PROVE = "mustProveIdentity";
 const TOLERANCE_MS = 60_000;
 
-/** Another tab's sign-in removes the key, but does not end this tab's lock. */
+/** A copy of that time for this tab. Another tab's sign-in removes the stored key, but must not end this tab's lock. */
 let demandedAt = 0;
 
 export function demandProof(): void {

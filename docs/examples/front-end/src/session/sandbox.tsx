@@ -1,5 +1,6 @@
 // Takes a role's token from the sandbox, in place of a sign-in. It is not in the production build.
 import { type FormEvent, type ReactElement, useState } from "react";
+import { outerPaths } from "../paths";
 import "./sandbox.css";
 import type { Session } from "./types";
 
@@ -19,12 +20,12 @@ export async function start(): Promise<Session> {
   const token = async (): Promise<string | undefined> => sandbox.tokens[role];
   return {
     config: { council: sandbox.council },
-    name: location.pathname === "/signed-out" ? null : words(role),
+    name: location.pathname === outerPaths.signedOut ? null : words(role),
     token,
     renew: token,
     forget: async () => undefined,
     signInAgain: async () => "same user",
-    signOut: async () => location.replace("/signed-out"),
+    signOut: async () => location.replace(outerPaths.signedOut),
     Banner: () => <Controls sandbox={sandbox} role={role} />,
   };
 }
@@ -36,7 +37,7 @@ function Controls({ sandbox, role }: { sandbox: Sandbox; role: string }): ReactE
 
   function become(chosen: string): void {
     sessionStorage.setItem("role", chosen);
-    location.assign("/");
+    location.assign(outerPaths.start);
   }
 
   async function moveClock(event: FormEvent): Promise<void> {

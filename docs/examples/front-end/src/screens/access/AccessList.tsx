@@ -1,9 +1,10 @@
 import type { ReactElement } from "react";
-import { Link } from "react-router";
 import { usePages } from "../../api/read";
+import { Link } from "../../components/links";
 import { Page } from "../../components/Page";
 import { Table } from "../../components/Table";
 import { count, joined } from "../../format";
+import { paths } from "../../paths";
 import { readRestriction } from "./AccessPage";
 import { useEntries } from "./entries";
 
@@ -20,17 +21,17 @@ export function AccessList(): ReactElement {
     <Page title="Access to cases">
       <p>
         To find a case that the case system has restricted, or an adopted child's, choose{" "}
-        <Link to="restricted">Restricted and sealed cases</Link>.
+        <Link to={paths.restrictedCases()}>Restricted and sealed cases</Link>.
       </p>
       <p>
         On these cases, someone was given access or was excluded. The latest is first. To restrict or lend another case,{" "}
-        <Link to="/children">find the child</Link>, and choose “Who can see this child”.
+        <Link to={paths.findChild()}>find the child</Link>, and choose “Who can see this child”.
       </p>
       <Table
         rows={cases}
         empty="No one has been given access to a case, or been excluded from one."
         columns={{
-          Reference: ({ caseId, reference }) => <Link to={caseId}>{reference}</Link>,
+          Reference: ({ caseId, reference }) => <Link to={paths.caseAccess(caseId)}>{reference}</Link>,
           Case: ({ restricted }) => (restricted ? "Restricted" : "Not restricted"),
           Today: ({ access, exclusions }) =>
             joined([

@@ -3,6 +3,7 @@ import { api, body } from "../../api/client";
 import { useId, useRead } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Page } from "../../components/Page";
+import { paths } from "../../paths";
 
 export function readRestriction(caseId: string): Promise<Api["CaseRestriction"]> {
   return body(api.GET("/cases/{caseId}/restriction", { params: { path: { caseId } } }));
@@ -17,7 +18,7 @@ export function useRestriction(): Api["CaseRestriction"] {
 export function AccessPage({ title, children }: { title: string; children: ReactNode }): ReactElement {
   const { caseId, reference } = useRestriction();
   return (
-    <Page title={title} caption={`Reference ${reference}`} back={[`/access/${caseId}`, "Who can see this child"]}>
+    <Page title={title} caption={`Reference ${reference}`} back={[paths.caseAccess(caseId), "Who can see this child"]}>
       {children}
     </Page>
   );

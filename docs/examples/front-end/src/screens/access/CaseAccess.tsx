@@ -1,11 +1,12 @@
 import type { ReactElement } from "react";
-import { Link } from "react-router";
 import { label, me } from "../../api/council";
 import type { Api } from "../../api/types";
 import { Button } from "../../components/Button";
+import { Link } from "../../components/links";
 import { Page } from "../../components/Page";
 import { Table } from "../../components/Table";
 import { day, joined } from "../../format";
+import { paths } from "../../paths";
 import { useRestriction } from "./AccessPage";
 import { whyRestricted } from "./causes";
 import { kindOf, useEntries, useNames } from "./entries";
@@ -22,21 +23,25 @@ export function CaseAccess(): ReactElement {
     current.some((one) => one.person === person && one.findings.some(({ code }) => code === "person_unknown"));
   const isWithoutEffect = ({ person, loan, excluded }: Api["CaseAccessView"]): boolean =>
     !loan && !excluded && openTo.some((one) => one.person === person && one.findings.some(opensNothing));
-  // A chair has the same reason once for each sitting.
+  // Remove repeats: the server lists a chair once for each sitting.
   const readers = new Map(openTo.map((one) => [joined([one.person, one.post, one.basis, one.toOn]), one]));
   const isHidden = restricted && !openTo.some(({ person }) => person === me.subject);
   return (
-    <Page title="Who can see this child" caption={`Reference ${reference}`} back={["/access", "Access to cases"]}>
+    <Page
+      title="Who can see this child"
+      caption={`Reference ${reference}`}
+      back={[paths.accessList(), "Access to cases"]}
+    >
       <p>
         {restricted ? "The case is restricted." : "The case is not restricted."}{" "}
-        {isHidden ? "To open it, give yourself access." : <Link to={`/children/${caseId}`}>Open the child's page</Link>}
+        {isHidden ? "To open it, give yourself access." : <Link to={paths.child(caseId)}>Open the child's page</Link>}
       </p>
       {restricted && <p>{whyRestricted(restrictions)}</p>}
       <div className="govuk-button-group">
-        <Button to="restriction" isMain={!restricted}>
+        <Button to={paths.restrict(caseId)} isMain={!restricted}>
           {restricted ? "Lift the restriction" : "Restrict the case"}
         </Button>
-        <Button to="person" isMain={restricted}>
+        <Button to={paths.giveAccess(caseId)} isMain={restricted}>
           Give access, or exclude someone
         </Button>
       </div>
@@ -74,7 +79,7 @@ export function CaseAccess(): ReactElement {
             isCurrent(entry) ? (
               <span className="inline">
                 {day(entry.untilAt)}
-                <Link to={`end/${entry.id}`} aria-label={`End it now: ${nameOf(entry.person)}`}>
+                <Link to={paths.endAccess(caseId, entry.id)} aria-label={`End it now: ${nameOf(entry.person)}`}>
                   End it now
                 </Link>
               </span>

@@ -5,6 +5,7 @@ import type { Api } from "../../api/types";
 import { Offered } from "../../components/Offered";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { longText, object } from "../../forms/schema";
+import { paths } from "../../paths";
 import { AccessPage, useRestriction } from "./AccessPage";
 import { kindOf, useNames } from "./entries";
 
@@ -15,7 +16,7 @@ export function EndAccess(): ReactElement {
   const { caseId, access, exclusions } = useRestriction();
   const nameOf = useNames();
   const entry = [...access, ...exclusions].find(({ id }) => id === accessId);
-  const to = `/access/${caseId}`;
+  const to = paths.caseAccess(caseId);
   const what = entry?.excluded ? "exclusion" : "access";
 
   async function save(body: Api["ChangeReason"], header: Guards): Promise<Saved> {

@@ -9,6 +9,7 @@ import { joined } from "../../format";
 import { Choice, preselect } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { type Choices, date, longText, object, oneOf, text } from "../../forms/schema";
+import { type Address, paths, visited } from "../../paths";
 import { AccessPage, useRestriction } from "./AccessPage";
 
 const WAYS: Choices = [
@@ -29,7 +30,7 @@ type Answers = Pick<Api["CaseAccessGrant"], "person" | "untilAt" | "reason" | "r
 export function GiveAccess(): ReactElement {
   const { caseId, restricted } = useRestriction();
   const staff = useStaff(withPosts);
-  const to = `/access/${caseId}`;
+  const to = paths.caseAccess(caseId);
   const visit = useLocation().key;
 
   function form(way: string): ReactElement {
@@ -52,7 +53,7 @@ export function GiveAccess(): ReactElement {
       const params = { path: { caseId }, header };
       const saved = await body(api.POST("/cases/{caseId}/access", { params, body: grant }));
       if (excluded && saved.person === me.subject)
-        return { to: "/access", message: "The case is now hidden from you." };
+        return { to: paths.accessList(), message: "The case is now hidden from you." };
       const given = saved.findings.length > 0 ? "The access is recorded, but may not work." : "The access is given.";
       return { to, message: excluded ? "The person is excluded." : given, warnings: saved.findings };
     }
@@ -78,8 +79,8 @@ export function GiveAccess(): ReactElement {
   );
 }
 
-/** Returns to the same screen, whose list then has the person. */
-function AddPerson({ cancel }: { cancel: string }): ReactElement {
+/** Adds a person who has no record yet, and returns to the same screen, where they can then be chosen. */
+function AddPerson({ cancel }: { cancel: Address }): ReactElement {
   const { pathname } = useLocation();
   const schema = object<Api["PersonCreate"]>(
     {
@@ -92,7 +93,10 @@ function AddPerson({ cancel }: { cancel: string }): ReactElement {
   async function save(person: Api["PersonCreate"], header: Guards): Promise<Saved> {
     await body(api.POST("/people", { params: { header }, body: { ...person, kind: "staff" } }));
     preselect(pathname, undefined);
-    return { to: pathname, message: "The person is added. Now give them access, or hide the case from them." };
+    return {
+      to: visited({ pathname }),
+      message: "The person is added. Now give them access, or hide the case from them.",
+    };
   }
 
   return <Form name="add" schema={schema} button="Add the person" cancel={cancel} asksIfUnusual save={save} />;

@@ -6,6 +6,7 @@ import type { Api } from "../../api/types";
 import { day, listOf } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { longText, object } from "../../forms/schema";
+import { paths } from "../../paths";
 import { AccessPage, useRestriction } from "./AccessPage";
 import { whyRestricted } from "./causes";
 import { useNames } from "./entries";
@@ -25,7 +26,7 @@ export function Restrict(): ReactElement {
   const named = openTo.flatMap(({ basis, person, post }) =>
     basis === "post" && person ? [`${nameOf(person)} (${label("roles", post)})`] : [],
   );
-  const to = `/access/${caseId}`;
+  const to = paths.caseAccess(caseId);
   const title = restricted ? "Lift the restriction" : "Restrict the case";
 
   async function save({ reason }: Api["ChangeReason"], header: Guards): Promise<Saved> {

@@ -1,11 +1,12 @@
 import type { ReactElement } from "react";
-import { Link } from "react-router";
 import { all, api } from "../../api/client";
 import { useRead } from "../../api/read";
 import type { Api } from "../../api/types";
+import { Link } from "../../components/links";
 import { Page } from "../../components/Page";
 import { Table } from "../../components/Table";
 import { count, day } from "../../format";
+import { paths } from "../../paths";
 import { causeOf } from "./causes";
 
 function latest({ restrictions }: Api["RestrictedCase"]): string {
@@ -19,7 +20,7 @@ export function RestrictedCases(): ReactElement {
       latest(other).localeCompare(latest(one)) || one.reference.localeCompare(other.reference, "en", { numeric: true }),
   );
   return (
-    <Page title="Restricted and sealed cases" back={["/access", "Access to cases"]}>
+    <Page title="Restricted and sealed cases" back={[paths.accessList(), "Access to cases"]}>
       <p>
         You manage access to {count(cases.length, "such case", "such cases")}, newest first. Choose a reference to see
         who can open the case, to give access, or to lift the restriction.
@@ -28,7 +29,7 @@ export function RestrictedCases(): ReactElement {
         rows={sorted}
         empty="No case is restricted."
         columns={{
-          Reference: ({ caseId, reference }) => <Link to={`/access/${caseId}`}>{reference}</Link>,
+          Reference: ({ caseId, reference }) => <Link to={paths.caseAccess(caseId)}>{reference}</Link>,
           Why: ({ restrictions }) => restrictions.map(causeOf).join("; "),
           Since: (one) => day(latest(one)),
         }}

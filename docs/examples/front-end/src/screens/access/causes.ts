@@ -12,7 +12,7 @@ export function causeOf({ cause }: Api["RestrictionView"]): string {
   return CAUSES[cause] ?? "The cause is not recorded";
 }
 
-/** Each cause with its day. */
+/** Says why a case is restricted: each cause, with its day. */
 export function whyRestricted(restrictions: Api["RestrictionView"][]): string {
   return restrictions.map((one) => `${causeOf(one)}, since ${day(one.restrictedOn)}.`).join(" ");
 }

@@ -5,7 +5,7 @@ import type { Api } from "../../api/types";
 
 type Entry = Api["CaseAccessView"];
 
-/** Those of one case or of all cases, also those that have ended. The latest is first. */
+/** The grants, loans and exclusions of one case or of all cases, including those that have ended. The latest is first. */
 export function useEntries(caseId?: string): Entry[] {
   const list = (excluded: boolean): Promise<Entry[]> =>
     all((page) => api.GET("/case-access", { params: { query: { ...page, caseId, excluded } } }));

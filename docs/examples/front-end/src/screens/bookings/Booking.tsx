@@ -1,5 +1,4 @@
 import type { ReactElement } from "react";
-import { Link } from "react-router";
 import { api, body } from "../../api/client";
 import { can, label } from "../../api/council";
 import { useBooking, useRead } from "../../api/read";
@@ -7,12 +6,14 @@ import type { Api } from "../../api/types";
 import { Button } from "../../components/Button";
 import { CarersLeft } from "../../components/CarersLeft";
 import { Findings } from "../../components/Findings";
+import { Link } from "../../components/links";
 import { Page } from "../../components/Page";
 import { Standing } from "../../components/Standing";
 import { Summary } from "../../components/Summary";
 import { TaskRows } from "../../components/TaskRows";
 import { UrgentDecision } from "../../components/UrgentDecision";
 import { day, joined, listOf, nameOf, prose } from "../../format";
+import { paths } from "../../paths";
 import { CHECK_BOOKING } from "../../steps";
 import { useHearing } from "../item/reads";
 import { isCalledOff } from "../work/ComingBookings";
@@ -50,13 +51,13 @@ export function Booking(): ReactElement {
           rows={[
             [
               "Child",
-              <Link key="child" to={`/children/${booking.caseId}`}>
+              <Link key="child" to={paths.child(booking.caseId)}>
                 {nameOf(booking.child)}
               </Link>,
             ],
             [
               "Sitting",
-              <Link key="sitting" to={`/sittings/${booking.sittingId}`}>
+              <Link key="sitting" to={paths.sitting(booking.sittingId)}>
                 {joined([day(view.heldOn), isCalledOff(booking) ? "cancelled" : booking.slotStartTime])}
               </Link>,
             ],
@@ -65,7 +66,7 @@ export function Booking(): ReactElement {
               siblings.length > 0 && (
                 <span className="inline" key="siblings">
                   {siblings.map((sibling) => (
-                    <Link key={sibling.id} to={`/bookings/${sibling.id}`}>
+                    <Link key={sibling.id} to={paths.booking(sibling.id)}>
                       {nameOf(sibling.booking.child)}
                     </Link>
                   ))}
@@ -81,45 +82,47 @@ export function Booking(): ReactElement {
         <ul className="govuk-list side">
           {view.heldOn <= view.asOf && (
             <li>
-              <Button to="decision" isMain={booking.operations.includes("recordDecision")}>
+              <Button to={paths.agendaItem(view.id)} isMain={booking.operations.includes("recordDecision")}>
                 Notes and decision
               </Button>
             </li>
           )}
           {takesCarers(booking) && (
             <li>
-              <Link to="carers">{booking.carers.length > 0 ? "Correct the carers" : "Name the carers"}</Link>
+              <Link to={paths.changeCarers(view.id)}>
+                {booking.carers.length > 0 ? "Correct the carers" : "Name the carers"}
+              </Link>
             </li>
           )}
           {booking.operations.includes("recordLegalAdvice") && (
             <li>
-              <Link to="legal-advice">Record legal advice</Link>
+              <Link to={paths.giveAdvice(view.id)}>Record legal advice</Link>
             </li>
           )}
           {booking.operations.includes("overridePaperworkRemoval") && (
             <li>
-              <Link to="put-back">Put back on the agenda</Link>
+              <Link to={paths.putBack(view.id)}>Put back on the agenda</Link>
             </li>
           )}
           {whyNotBack && <li className="quiet">It cannot be put back: {prose(whyNotBack)}</li>}
           {canAsk && !can("panel.decide") && view.asOf <= view.heldOn && (
             <li>
-              <Link to="ask-chair">Ask the chair, for example to keep it on the agenda</Link>
+              <Link to={paths.askChair(view.id)}>Ask the chair, for example to keep it on the agenda</Link>
             </li>
           )}
           {canAsk && !can("panel.manage") && (
             <li>
-              <Link to="ask-administrator">Ask the administrator to move it to another sitting</Link>
+              <Link to={paths.askAdministrator(view.id)}>Ask the administrator to move it to another sitting</Link>
             </li>
           )}
           {booking.operations.includes("moveBooking") && (
             <li>
-              <Link to="move">Move to another sitting</Link>
+              <Link to={paths.moveBooking(view.id)}>Move to another sitting</Link>
             </li>
           )}
           {(booking.operations.includes("withdrawBooking") || booking.operations.includes("deferBooking")) && (
             <li>
-              <Link to="take-off">Take off the agenda</Link>
+              <Link to={paths.takeOff(view.id)}>Take off the agenda</Link>
             </li>
           )}
           {whyNoDecision && booking.status === "listed" && view.heldOn <= view.asOf && can("panel.record") && (

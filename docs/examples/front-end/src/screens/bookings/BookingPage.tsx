@@ -5,6 +5,7 @@ import type { Api } from "../../api/types";
 import { Offered } from "../../components/Offered";
 import { Page } from "../../components/Page";
 import { nameOf } from "../../format";
+import { paths } from "../../paths";
 
 /** The frame of a form about the booking in the address. */
 export function BookingPage({
@@ -21,7 +22,7 @@ export function BookingPage({
     <Page
       title={title}
       caption={`${nameOf(booking.child)} · ${label("request_types", booking.requestType)}`}
-      back={[`/bookings/${id}`, "Booking"]}
+      back={[paths.booking(id), "Booking"]}
     >
       {operation ? (
         <Offered by={{ ...booking, notOffered }} operation={operation}>

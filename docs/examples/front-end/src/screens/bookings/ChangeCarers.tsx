@@ -4,6 +4,7 @@ import { useBooking } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { object } from "../../forms/schema";
+import { paths } from "../../paths";
 import { BookingPage } from "./BookingPage";
 import { carersField } from "./carers";
 
@@ -13,7 +14,7 @@ const SCHEMA = object<Request>({ carers: carersField("Carers") }, ["carers"]);
 
 export function ChangeCarers(): ReactElement {
   const { id: bookingId, etag, booking } = useBooking();
-  const to = `/bookings/${bookingId}`;
+  const to = paths.booking(bookingId);
 
   async function save(body: Request, header: Guards): Promise<Saved> {
     await api.PUT("/bookings/{bookingId}/carers", { params: { path: { bookingId }, header }, body });

@@ -6,6 +6,7 @@ import { Offered } from "../../components/Offered";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { fieldsOf, longText, type Schema, type Values } from "../../forms/schema";
+import { paths } from "../../paths";
 import { decisionOf, FOLDED, forStaff } from "../item/outcomes";
 import { useDecision, useHearing } from "../item/reads";
 import { BookingPage } from "./BookingPage";
@@ -42,7 +43,7 @@ export function WhatCorrectingDoes({ what }: { what: string }): ReactElement {
 function Correction({ correction, what }: { correction: Api["CorrectionForm"]; what: string }): ReactElement {
   const { decisionId, outcomes, recorded } = correction;
   const decision = useDecision(decisionId);
-  const to = `/bookings/${useBooking().id}/decision`;
+  const to = paths.agendaItem(useBooking().id);
 
   function form(outcome: string): ReactElement {
     const own = forStaff(outcomes.find(({ code }) => code === outcome)?.schema ?? {});

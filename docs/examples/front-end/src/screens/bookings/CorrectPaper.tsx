@@ -6,6 +6,7 @@ import type { Api } from "../../api/types";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { type Choices, longText, object } from "../../forms/schema";
+import { type Address, paths } from "../../paths";
 import { BookingPage } from "./BookingPage";
 import { paperName } from "./Papers";
 import { useUpload } from "./useUpload";
@@ -22,7 +23,7 @@ export function CorrectPaper(): ReactElement {
   const { part } = useParams();
   const { id, papers } = useBooking();
   const paper = papers.find((one) => one.id === part);
-  const to = `/bookings/${id}`;
+  const to = paths.booking(id);
 
   async function withdraw(body: Api["PaperWithdrawal"], header: Guards): Promise<Saved> {
     await api.POST("/papers/{paperId}/withdrawal", { params: { path: { paperId: part ?? "" }, header }, body });
@@ -48,7 +49,7 @@ export function CorrectPaper(): ReactElement {
   );
 }
 
-function Replace({ paper, to }: { paper: Api["PaperView"]; to: string }): ReactElement {
+function Replace({ paper, to }: { paper: Api["PaperView"]; to: Address }): ReactElement {
   const file = useUpload();
 
   async function replace(): Promise<Saved> {

@@ -4,11 +4,12 @@ import { useBooking } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { formFor } from "../../forms/schema";
+import { paths } from "../../paths";
 import { BookingPage } from "./BookingPage";
 
 export function GiveAdvice(): ReactElement {
   const { id: bookingId, forms } = useBooking();
-  const to = `/bookings/${bookingId}`;
+  const to = paths.booking(bookingId);
 
   async function save(body: Api["LegalAdviceRecord"], header: Guards): Promise<Saved> {
     await api.POST("/bookings/{bookingId}/legal-advice", { params: { path: { bookingId }, header }, body });

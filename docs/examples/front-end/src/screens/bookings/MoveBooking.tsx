@@ -4,6 +4,7 @@ import { useBooking } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { longText, object, time } from "../../forms/schema";
+import { paths } from "../../paths";
 import { BookingPage } from "./BookingPage";
 import { useSittingField } from "./otherSitting";
 
@@ -23,7 +24,7 @@ export function MoveBooking(): ReactElement {
     const { id } = await body(
       api.POST("/bookings/{bookingId}/relocation", { params: { path: { bookingId }, header }, body: answers }),
     );
-    return { to: `/bookings/${id}`, message: "The booking is moved, with its papers." };
+    return { to: paths.booking(id), message: "The booking is moved, with its papers." };
   }
 
   return (
@@ -33,7 +34,7 @@ export function MoveBooking(): ReactElement {
         etag={etag}
         asksIfUnusual
         button="Move the booking"
-        cancel={`/bookings/${bookingId}`}
+        cancel={paths.booking(bookingId)}
         save={save}
       />
     </BookingPage>

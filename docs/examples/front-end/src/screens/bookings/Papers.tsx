@@ -1,13 +1,14 @@
 import type { ReactElement, ReactNode } from "react";
-import { Link } from "react-router";
 import { label } from "../../api/council";
 import type { Api } from "../../api/types";
 import { Button } from "../../components/Button";
 import { Download } from "../../components/Download";
+import { Link } from "../../components/links";
 import { Table } from "../../components/Table";
 import { Tag } from "../../components/Tag";
 import { WayLink } from "../../components/WayLink";
 import { day, joined, moment, nameOf } from "../../format";
+import { paths } from "../../paths";
 
 type Entry = Api["ChecklistEntryView"];
 
@@ -31,7 +32,7 @@ export function toSend(checklist: Entry[]): Entry[] {
   return checklist.filter((entry) => entry.status === "missing");
 }
 
-/** The required papers that do not count, under the cause. */
+/** The names of the required papers that do not count yet, grouped by the cause. */
 export function outstanding(checklist: Entry[]): [cause: string, names: string][] {
   const causes = Map.groupBy(
     checklist.filter(({ required, counts }) => required && !counts),
@@ -50,7 +51,7 @@ export function notInPack(papers: Api["PaperView"][]): Api["PaperView"][] {
   );
 }
 
-/** Names those papers, each with a link to replace its file. */
+/** Names the papers that are not in the pack, each with a link to replace its file. */
 export function NotInPack({ bookingId, papers }: { bookingId: string; papers: Api["PaperView"][] }): ReactNode {
   const lacking = notInPack(papers);
   if (lacking.length === 0) return null;
@@ -62,7 +63,7 @@ export function NotInPack({ bookingId, papers }: { bookingId: string; papers: Ap
           {paperName(document)} ({whyNotInPack ?? "no file"}){" "}
           {operations.includes("uploadPaperFile") && (
             <WayLink
-              way={{ to: `/bookings/${bookingId}/paper/${id}`, name: "Send a PDF file", choice: "uploadPaperFile" }}
+              way={{ to: paths.correctPaper(bookingId, id), name: "Send a PDF file", choice: "uploadPaperFile" }}
               about={paperName(document)}
             />
           )}
@@ -111,7 +112,7 @@ export function Papers({
   siblings: Api["BookingView"][];
 }): ReactElement {
   const canSend = booking.operations.includes("submitPaperwork");
-  const to = `/bookings/${id}/paper`;
+  const to = paths.sendPaper(id);
   const papersOf = ({ document }: Entry, among = papers): Api["PaperView"][] =>
     among.filter((paper) => document.split("|").includes(paper.document));
   const others = papers.filter((paper) => !checklist.some((entry) => papersOf(entry).includes(paper)));
@@ -122,10 +123,10 @@ export function Papers({
     return owners.map((owner) => (
       <div key={owner.id}>
         {papersOf(entry, owner.papers).map((paper) => (
-          <PaperFile key={paper.id} paper={paper} isShared />
+          <PaperFile key={paper.id} paper={paper} />
         ))}
         <span className="quiet">
-          Sent with <Link to={`/bookings/${owner.id}`}>the booking of {nameOf(owner.booking.child)}</Link>
+          Sent with <Link to={paths.booking(owner.id)}>the booking of {nameOf(owner.booking.child)}</Link>
         </span>
       </div>
     ));
@@ -137,7 +138,7 @@ export function Papers({
     return (
       <>
         {papersOf(entry).map((paper) => (
-          <PaperFile key={paper.id} paper={paper} />
+          <PaperFile key={paper.id} paper={paper} bookingId={id} />
         ))}
         {entry.keptAs === "paper_of_sibling" && shared(entry)}
         {canSend && !isDone && <WayLink way={{ to, name, choice: entry.document }} about={paperName(entry.document)} />}
@@ -156,7 +157,7 @@ export function Papers({
           <NotInPack bookingId={id} papers={papers} />
         </p>
       )}
-      <Button to="papers" when={canSend && toSend(checklist).length > 1}>
+      <Button to={paths.sendPapers(id)} when={canSend && toSend(checklist).length > 1}>
         Send several papers
       </Button>
       <Table
@@ -166,7 +167,7 @@ export function Papers({
       />
       {others.map((paper) => (
         <p key={paper.id}>
-          Also received: {paperName(paper.document)} <PaperFile paper={paper} />
+          Also received: {paperName(paper.document)} <PaperFile paper={paper} bookingId={id} />
         </p>
       ))}
       {canSend && (
@@ -179,13 +180,21 @@ export function Papers({
 }
 
 /** The papers as they are when the page opens. The server refuses their approval if they change after that. */
-export function ToApprove({ papers, documents }: { papers: Api["PaperView"][]; documents: string[] }): ReactElement {
+export function ToApprove({
+  bookingId,
+  papers,
+  documents,
+}: {
+  bookingId: string;
+  papers: Api["PaperView"][];
+  documents: string[];
+}): ReactElement {
   const own = papers.filter(({ document }) => documents.includes(document));
   return (
     <>
       {own.map((paper) => (
         <p key={paper.id}>
-          {paperName(paper.document)}: <PaperFile paper={paper} />
+          {paperName(paper.document)}: <PaperFile paper={paper} bookingId={bookingId} />
           {paper.files.length > 1 && (
             <strong> This file has replaced an earlier one. Read it before you approve.</strong>
           )}
@@ -208,8 +217,11 @@ function status(entry: Entry): ReactElement | string {
   );
 }
 
-/** A shared paper is changed on the booking with which it was sent. */
-function PaperFile({ paper, isShared }: { paper: Api["PaperView"]; isShared?: boolean }): ReactElement {
+/**
+ * A paper's download, and the link to replace it. A paper that was sent with a sibling's booking gets no `bookingId`,
+ * and so no link, because it is replaced there.
+ */
+function PaperFile({ paper, bookingId }: { paper: Api["PaperView"]; bookingId?: string }): ReactElement {
   const { id, document, operations, link, reference, files } = paper;
   const file = files.at(-1);
   return (
@@ -221,8 +233,11 @@ function PaperFile({ paper, isShared }: { paper: Api["PaperView"]; isShared?: bo
       ) : (
         <span className="quiet">{file ? "Confidential" : joined(["No file", link ?? reference], ": ")}</span>
       )}
-      {!isShared && (operations.includes("withdrawPaper") || operations.includes("uploadPaperFile")) && (
-        <WayLink way={{ to: `paper/${id}`, name: "Replace or withdraw" }} about={paperName(document)} />
+      {bookingId && (operations.includes("withdrawPaper") || operations.includes("uploadPaperFile")) && (
+        <WayLink
+          way={{ to: paths.correctPaper(bookingId, id), name: "Replace or withdraw" }}
+          about={paperName(document)}
+        />
       )}
     </span>
   );

@@ -5,11 +5,12 @@ import { mistake } from "../../api/refusal";
 import type { Api } from "../../api/types";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { formFor } from "../../forms/schema";
+import { paths } from "../../paths";
 import { BookingPage } from "./BookingPage";
 
 export function PutBack(): ReactElement {
   const { id: bookingId, etag, forms } = useBooking();
-  const to = `/bookings/${bookingId}`;
+  const to = paths.booking(bookingId);
 
   const schema = formFor(forms, "overridePaperworkRemoval") ?? {};
 

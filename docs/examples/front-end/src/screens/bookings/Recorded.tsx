@@ -1,11 +1,12 @@
 import type { ReactElement } from "react";
-import { Link } from "react-router";
 import { can, label } from "../../api/council";
 import type { Api } from "../../api/types";
 import { Findings } from "../../components/Findings";
+import { Link } from "../../components/links";
 import { sentFactsRow } from "../../components/SentFacts";
 import { Summary } from "../../components/Summary";
 import { day, joined, listOf, prose } from "../../format";
+import { paths } from "../../paths";
 import { FILL_IN_ITEM_FORM } from "../../steps";
 import { useDecision } from "../item/reads";
 
@@ -16,7 +17,7 @@ interface Heard {
 
 /** The panel's recommendation on a booking, and beside it the decision. */
 export function Recorded({ view, recommendationId }: Heard): ReactElement {
-  // A policy can take what was sent as the decision for a recommendation.
+  // If the policy stored a decision as a recommendation, both ids are the same, and the record is shown once.
   const decisionId = view.booking.decisionId !== recommendationId && view.booking.decisionId;
   return (
     <>
@@ -60,10 +61,10 @@ function One({ what, decisionId, bookingId }: Props): ReactElement {
       <Findings findings={findingsOf(decision)} />
       <p className="inline">
         {decision.operations.includes("correctDecision") && (
-          <Link to={`/bookings/${bookingId}/correction`}>Correct the {what}</Link>
+          <Link to={paths.correctDecision(bookingId)}>Correct the {what}</Link>
         )}
         {decision.operations.includes("withdrawDecision") && (
-          <Link to={`/decisions/${decisionId}/withdraw`}>Withdraw the {what}</Link>
+          <Link to={paths.withdrawDecision(decisionId)}>Withdraw the {what}</Link>
         )}
       </p>
       {can("panel.record") && !can("panel.decide") && !decision.operations.includes("correctDecision") && (
@@ -73,7 +74,7 @@ function One({ what, decisionId, bookingId }: Props): ReactElement {
   );
 }
 
-/** The findings are those of the day of the decision. One about an item's form ends when that form is filled in. */
+/** A decision's stored findings, except those about a missing form that has been filled in since. */
 function findingsOf({ findings, followUps }: Api["DecisionView"]): Api["Finding"][] {
   const filledIn = followUps.filter(({ code, completedOn }) => code === FILL_IN_ITEM_FORM && completedOn);
   const met = new Set(filledIn.flatMap(({ clauses }) => clauses));

@@ -6,6 +6,7 @@ import type { Api } from "../../api/types";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { type Choices, object, oneOf, type Schema, without } from "../../forms/schema";
+import { paths } from "../../paths";
 import { BookingPage } from "./BookingPage";
 import { paperName, ToApprove } from "./Papers";
 import { ARRIVAL, PLACE, sendPaper } from "./sending";
@@ -38,7 +39,7 @@ export function SendPaper(): ReactElement {
 
 function Paper({ code, schema: form }: { code: string; schema: Schema }): ReactElement {
   const view = useBooking();
-  const to = `/bookings/${view.id}`;
+  const to = paths.booking(view.id);
   const file = useUpload();
   // An approval is about a paper that is already in.
   const { awaits, textVersion } = view.checklist.find(({ document }) => document === code) ?? {};
@@ -60,7 +61,7 @@ function Paper({ code, schema: form }: { code: string; schema: Schema }): ReactE
       {isApproval && (
         <div className="govuk-inset-text">
           <p>The paper is in. To approve it, tick "{label("roles", awaits)}" under "Approved by". You need no file.</p>
-          <ToApprove papers={view.papers} documents={code.split("|")} />
+          <ToApprove bookingId={view.id} papers={view.papers} documents={code.split("|")} />
         </div>
       )}
       <Form name={code} schema={schema} button="Send the paper" cancel={to} save={save}>

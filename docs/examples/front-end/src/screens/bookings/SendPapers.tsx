@@ -7,6 +7,7 @@ import { count } from "../../format";
 import { ID_PREFIX } from "../../forms/errors";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { fieldsOf, object, type Schema, text } from "../../forms/schema";
+import { paths } from "../../paths";
 import { BookingPage } from "./BookingPage";
 import { paperName, toSend } from "./Papers";
 import { ARRIVAL, PLACE, sendPaper } from "./sending";
@@ -14,16 +15,16 @@ import { type Upload, useUploads } from "./useUpload";
 
 interface Answers {
   receivedAt?: string;
-  /** By the entry of the checklist. */
+  /** The answers for each entry of the checklist. */
   papers?: Record<string, Partial<Api["PaperSubmission"]>>;
 }
 
 const Uploads = createContext<((id: string) => Upload) | undefined>(undefined);
 
-/** Sends those papers of a booking for which the user gives a file or a place, with a request for each. */
+/** Sends several papers of a booking, one request each: those for which the user gives a file, or says where they are kept. */
 export function SendPapers(): ReactElement {
   const view = useBooking();
-  const to = `/bookings/${view.id}`;
+  const to = paths.booking(view.id);
   const uploads = useUploads();
   const [sent, setSent] = useState<{ document: string; warnings: { message: string }[] }[]>([]);
   const entries = toSend(view.checklist).filter((entry) => sent.every(({ document }) => document !== entry.document));
@@ -83,7 +84,7 @@ export function SendPapers(): ReactElement {
   );
 }
 
-/** The council's questions about a paper, with its file and its place. */
+/** The fields for one paper: its file, where it is kept, and the council's own questions. */
 function sectionOf({ document, schema }: Api["ChecklistEntryView"]): Schema {
   const { document: kind, ...questions } = fieldsOf(schema ?? undefined);
   const properties = {

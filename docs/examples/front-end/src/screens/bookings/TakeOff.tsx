@@ -1,12 +1,13 @@
 import type { ReactElement } from "react";
-import { Link } from "react-router";
 import { api } from "../../api/client";
 import { can } from "../../api/council";
 import { useBooking } from "../../api/read";
 import type { Api } from "../../api/types";
+import { Link } from "../../components/links";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { type Choices, longText, object } from "../../forms/schema";
+import { paths } from "../../paths";
 import { BookingPage } from "./BookingPage";
 
 const SCHEMA = object<Api["ChangeReason"]>({ reason: longText("Reason") }, ["reason"]);
@@ -17,7 +18,7 @@ const WAYS: Choices<Api["Operation"]> = [
 
 export function TakeOff(): ReactElement {
   const { id: bookingId, etag, booking } = useBooking();
-  const to = `/bookings/${bookingId}`;
+  const to = paths.booking(bookingId);
   const offered = WAYS.filter(([operation]) => booking.operations.includes(operation));
 
   function form(operation: Api["Operation"]): ReactElement {
@@ -33,8 +34,9 @@ export function TakeOff(): ReactElement {
     <BookingPage title="Take off the agenda" operation={offered[0]?.[0] ?? "withdrawBooking"}>
       {!booking.operations.includes("moveBooking") && can("actions.write") && (
         <p className="narrow">
-          If only the date has to change, <Link to={`${to}/ask-administrator`}>ask the administrator to move it</Link>.
-          The booking then keeps its papers.
+          If only the date has to change,{" "}
+          <Link to={paths.askAdministrator(bookingId)}>ask the administrator to move it</Link>. The booking then keeps
+          its papers.
         </p>
       )}
       <Choice title="What happens to the request?" choices={offered} empty="">

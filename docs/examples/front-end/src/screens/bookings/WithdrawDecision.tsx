@@ -1,13 +1,14 @@
 import type { ReactElement } from "react";
-import { Link } from "react-router";
 import { api, body } from "../../api/client";
 import { useId, useRead } from "../../api/read";
 import type { Api } from "../../api/types";
+import { Link } from "../../components/links";
 import { Offered } from "../../components/Offered";
 import { Page } from "../../components/Page";
 import { nameOf } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { longText, object } from "../../forms/schema";
+import { paths } from "../../paths";
 
 const SCHEMA = object<Api["ChangeReason"]>({ reason: longText("What was wrong?") }, ["reason"]);
 
@@ -15,7 +16,7 @@ export function WithdrawDecision(): ReactElement {
   const path = { decisionId: useId() };
   const decision = useRead("decision", () => body(api.GET("/decisions/{decisionId}", { params: { path } })));
   const what = decision.kind === "recommendation" ? "recommendation" : "decision";
-  const to = decision.bookingId ? `/bookings/${decision.bookingId}` : `/children/${decision.caseId}`;
+  const to = decision.bookingId ? paths.booking(decision.bookingId) : paths.child(decision.caseId);
 
   async function save(answers: Api["ChangeReason"], header: Guards): Promise<Saved> {
     await api.POST("/decisions/{decisionId}/withdrawal", { params: { path, header }, body: answers });
@@ -28,7 +29,7 @@ export function WithdrawDecision(): ReactElement {
       {decision.bookingId && decision.operations.includes("correctDecision") && (
         <p>
           To change its outcome or its words, and keep its actions,{" "}
-          <Link to={`/bookings/${decision.bookingId}/correction`}>correct it instead</Link>.
+          <Link to={paths.correctDecision(decision.bookingId)}>correct it instead</Link>.
         </p>
       )}
       <Offered by={decision} operation="withdrawDecision">

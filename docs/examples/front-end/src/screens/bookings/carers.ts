@@ -1,4 +1,4 @@
-// The question about the carers whom a request is about.
+// The form field for the carers whom a booking is about.
 import type { Api } from "../../api/types";
 import { names, type Schema } from "../../forms/schema";
 

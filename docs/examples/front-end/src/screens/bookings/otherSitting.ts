@@ -1,4 +1,4 @@
-// The question of the sitting to which a booking moves.
+// The form field that asks to which sitting a booking moves.
 import { all, api } from "../../api/client";
 import { useRead, useSitting } from "../../api/read";
 import type { Api } from "../../api/types";

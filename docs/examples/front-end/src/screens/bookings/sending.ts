@@ -12,12 +12,12 @@ export const PLACE = text(
   "For example, its reference in your case system.",
 );
 
-/** A question for the panel's staff, who enter papers that reached them earlier. */
+/** The field for the time of arrival. Only the panel's staff get it, because they enter papers that reached them earlier. */
 export const ARRIVAL =
   can("panel.manage") &&
   dateAndTime("Date and time of arrival, if not now", "A paper that arrived before the deadline is not late.");
 
-/** The key for the next attempt of a form whose paper was withdrawn. With its own key it would get that paper again. */
+/** New idempotency keys for forms whose paper was withdrawn. Repeating the form's own key would return the withdrawn paper. */
 const laterKeys = new Map<string, string>();
 
 /** `view` is the booking as it was when the screen opened. Returns the warnings about the file. */

@@ -8,6 +8,7 @@ import { count, day, joined, prose } from "../../format";
 import { preselected } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { anyOf, date, longText, object, tick } from "../../forms/schema";
+import { paths } from "../../paths";
 import { canBeAccepted, keyOf } from "../../steps";
 import { ChildPage } from "./ChildPage";
 
@@ -17,16 +18,16 @@ type Answers = Pick<Api["ExceptionReportCreate"], "reasons" | "plan" | "accepted
   ends?: boolean;
 };
 
-/** The reasons behind one tick box. */
+/** The reasons that are accepted together, with one tick box. */
 type Delay = [Reason, ...Reason[]];
 
 const WHOLE_WAIT = "permanent_home";
 const BASES: Record<string, string> = { law: "Law:", policy: "Council's policy:", practice: "Waiting too long:" };
 
-/** A manager accepts a delay with an exception report that has a date, and ends that with one that has none. */
+/** Accepts a delay by sending an exception report with an end date. A report without that date ends the acceptance. */
 export function AcceptDelay(): ReactElement {
   const caseId = useId();
-  const to = `/children/${caseId}`;
+  const to = paths.child(caseId);
   const clicked = preselected(useLocation().pathname);
   const delays = (useOverview().steps ?? []).flatMap(delaysOf).filter(([main]) => canBeAccepted(main));
   const ticked = delays.filter((delay) =>
@@ -77,7 +78,8 @@ export function AcceptDelay(): ReactElement {
       return send(rest, false);
     }
 
-    // A report on the whole wait would also accept the child's other slow steps.
+    // If a slow step explains the whole wait, accept only the step. Accepting the wait would also cover the child's
+    // other steps.
     const reasons = chosen.flatMap((delay) =>
       delay.filter(({ matter }) => ends || delay.length === 1 || matter !== WHOLE_WAIT),
     );
@@ -108,7 +110,10 @@ export function AcceptDelay(): ReactElement {
   );
 }
 
-/** A slow step and the whole wait that it explains are one delay. Each other reason is a delay of its own. */
+/**
+ * Groups a child's reasons into delays. A slow step and the long wait that it explains are one delay; other reasons
+ * stand alone.
+ */
 function delaysOf({ reason, furtherReasons }: Api["ChildStep"]): Delay[] {
   const all = [reason, ...furtherReasons];
   const [wait, ...sameWait] = all.filter(({ basis }) => basis === "practice");

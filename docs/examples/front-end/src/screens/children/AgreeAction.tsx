@@ -7,6 +7,7 @@ import type { Api } from "../../api/types";
 import { prose } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { type Choices, date, longText, object } from "../../forms/schema";
+import { paths } from "../../paths";
 import { askingTitle } from "../../steps";
 import { useAssigneeField, useCaseStaff } from "../work/assignees";
 import { ChildPage } from "./ChildPage";
@@ -43,7 +44,7 @@ interface Props {
   /** The post that is asked, unless the user chooses another. */
   post: string;
   question: string;
-  /** The task's words before the answer to that question. */
+  /** Words to put before the user's answer in the task's description. */
   opening?: string;
   button: string;
   /** The booking that the request is about, if the address is a booking's. */
@@ -54,7 +55,7 @@ interface Props {
 export function ActionForm({ name, post, question, opening = "", button, booking }: Props): ReactElement {
   const id = useId();
   const [caseId, aboutBookingId] = [booking?.caseId ?? id, booking?.id];
-  const to = booking ? `/bookings/${id}` : `/children/${id}`;
+  const to = booking ? paths.booking(id) : paths.child(id);
   const staff = useCaseStaff(caseId);
   const holder = (wanted: string): string | undefined =>
     staff.find(({ role, isCover }) => role === wanted && !isCover)?.personId;
@@ -72,7 +73,8 @@ export function ActionForm({ name, post, question, opening = "", button, booking
   async function save({ assigneeId, ...answers }: Api["ActionCreation"], header: Guards): Promise<Saved> {
     if (!assigneeId) throw mistake("/assigneeId", "Choose a person.");
     const [code, words] = posts.find(([offered]) => offered === assigneeId) ?? [];
-    // A task stays with its post too, so the default post would give a manager's task to the social worker as well.
+    // Send the assignee's own post. A task is listed for its post too, so by default the social worker would also get
+    // it.
     const responsibleRole = code ?? staff.find(({ personId }) => personId === assigneeId)?.role;
     const description = answers.description && opening + answers.description;
     const action = {

@@ -12,7 +12,7 @@ import { ChildPage } from "./ChildPage";
 const ALONE = "alone";
 
 export function Book(): ReactElement {
-  // A panel without a list of its own hears every type of request.
+  // A panel that lists no `requestTypes` hears every type of request.
   const hearsAll = council.panels.some(({ requestTypes }) => requestTypes.length === 0);
   const requests = choices(
     "request_types",
@@ -40,7 +40,7 @@ function Request({ requestType }: { requestType: string }): ReactElement {
   );
 }
 
-/** Siblings share one place, so a child can join a sibling on a sitting that is full. */
+/** Offers the booked siblings' sittings. Siblings share one slot, so a child can join a sibling even if the sitting is full. */
 function Siblings({ requestType }: { requestType: string }): ReactElement {
   const caseId = useId();
   const { bookedSiblings, asOf } = useBookingForm({ requestType });
@@ -79,7 +79,7 @@ function Siblings({ requestType }: { requestType: string }): ReactElement {
   );
 }
 
-/** An urgent decision can go to a sitting whose papers are already due. */
+/** Offers the sittings. For an urgent decision, that can include a sitting whose papers are already due. */
 function Sittings({ requestType }: { requestType: string }): ReactElement {
   const { offeredSitting } = useBookingForm({ requestType });
   const sittings = useRead(requestType, async () => {

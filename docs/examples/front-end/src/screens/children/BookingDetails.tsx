@@ -8,11 +8,12 @@ import { listOf, nameOf } from "../../format";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { type Choices, fieldsOf, mapFields, type Schema, without } from "../../forms/schema";
+import { paths } from "../../paths";
 import { carersField } from "../bookings/carers";
 
 type Request = Api["BookingCreate"];
 
-/** What the questions above the form have settled. */
+/** The fields of the booking that the user has chosen in the questions above the form. */
 type Settled = Pick<Request, "requestType" | "sittingId" | "withBookingId" | "sameCarers" | "about" | "carers">;
 
 const SAME_CARERS = "Is the request about the same carers for both children?";
@@ -68,7 +69,10 @@ export function BookingDetails({ requestType, sittingId, sibling }: Props): Reac
   );
 }
 
-/** An answer is suggested only if the server would choose it too, and it has names that the user can check. */
+/**
+ * Asks which carers the booking is about. An answer is preselected only if it is the server's default, and has names to
+ * check.
+ */
 function WhichCarers({ settled }: { settled: Settled }): ReactElement {
   const { requestType, sittingId } = settled;
   const { presentCarers, carersByDefault } = useBookingForm({ requestType, sittingId });
@@ -119,13 +123,13 @@ function Questions({ settled }: { settled: Settled }): ReactElement {
   };
 
   async function save(answers: Request, header: Guards): Promise<Saved> {
-    // Without it the server would choose.
+    // Without a session, the server would choose one for the user.
     if (fieldsOf(schema).session && !answers.session) throw mistake("/session", "Choose the session.");
     const { id, booking } = await body(
       api.POST("/bookings", { params: { header }, body: { ...settled, ...answers, caseId } }),
     );
     return {
-      to: `/bookings/${id}`,
+      to: paths.booking(id),
       message: booking.status === "listed" ? "The child is booked." : "The child is on the waiting list.",
     };
   }
@@ -135,14 +139,14 @@ function Questions({ settled }: { settled: Settled }): ReactElement {
       schema={schema}
       uiSchema={{ "ui:options": { folded: ["requestedBy", "about", "waitIfFull"] } }}
       button="Book"
-      cancel={`/children/${caseId}`}
+      cancel={paths.child(caseId)}
       asksIfUnusual
       save={save}
     />
   );
 }
 
-/** The question above the form has asked about the carers. */
+/** Removes the choices about carers from the field `about`, because `WhichCarers` has already asked that. */
 function onlyPlans(field: Schema, name: string): Schema {
   if (name !== "about") return field;
   const plans = (field.oneOf as Schema[]).filter((one) => !["present_carers", "next_carers"].includes(`${one.const}`));

@@ -5,14 +5,15 @@ import { useCase, usePeople, useStaff } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { answersOf, type Choices, date, object, oneOf, text } from "../../forms/schema";
+import { paths } from "../../paths";
 import { ChildPage } from "./ChildPage";
 
 const FIELDS = ["kind", "givenName", "familyName", "dateOfBirth", "socialWorker", "team", "people"] as const;
 
 export function ChangeDetails(): ReactElement {
   const child = useCase();
-  const to = `/children/${child.id}`;
-  // The case may name staff who have no record.
+  const to = paths.child(child.id);
+  // The case may name staff who have no person record, so they are added to the choices.
   const named = child.people.flatMap(({ person }): Choices => (person ? [[person, person]] : []));
   const former: Choices = child.socialWorker
     ? [[child.socialWorker, "A worker who is not among the current staff"]]
@@ -60,7 +61,8 @@ export function ChangeDetails(): ReactElement {
   });
 
   async function save(answers: Api["CaseUpdate"], header: Guards): Promise<Saved> {
-    // Later imports do not overwrite a field that was sent, so only the changed ones are.
+    // Send only the changed fields, because a field that is sent counts as an edit, which later imports do not
+    // overwrite.
     const changed = FIELDS.filter((name) => JSON.stringify(answers[name]) !== JSON.stringify(stored[name]));
     const change = Object.fromEntries(changed.map((name) => [name, answers[name] ?? (name === "people" ? [] : null)]));
     const { warnings } = await body(

@@ -7,6 +7,7 @@ import { Page } from "../../components/Page";
 import { day } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { patchOf, type Values } from "../../forms/schema";
+import { paths } from "../../paths";
 
 export function ChangeForm(): ReactElement {
   const path = { submissionId: useId() };
@@ -17,7 +18,7 @@ export function ChangeForm(): ReactElement {
   const { title, schema } = usePolicy(`form ${form}`, () =>
     body(api.GET("/forms/{form}", { params: { path: { form } } })),
   );
-  const back = `/form-submissions/${path.submissionId}`;
+  const back = paths.submittedForm(path.submissionId);
   const stored = submission.content as Values;
 
   async function save({ refuseIfUnusual, ...answers }: Values, header: Guards): Promise<Saved> {
@@ -28,7 +29,7 @@ export function ChangeForm(): ReactElement {
       }),
     );
     return {
-      to: caseId ? `/children/${caseId}` : back,
+      to: caseId ? paths.child(caseId) : back,
       message: "The form is saved.",
       warnings: [...saved.warnings, ...saved.check.findings],
     };

@@ -1,5 +1,4 @@
 import type { ReactElement } from "react";
-import { Link } from "react-router";
 import { all, api } from "../../api/client";
 import { label } from "../../api/council";
 import { useId, useOverview, usePolicy } from "../../api/read";
@@ -8,6 +7,7 @@ import { CarersLeft } from "../../components/CarersLeft";
 import { DataDay } from "../../components/DataDay";
 import { Findings } from "../../components/Findings";
 import { Folded } from "../../components/Folded";
+import { Link } from "../../components/links";
 import { Page } from "../../components/Page";
 import { listOfRow } from "../../components/place";
 import { Reason } from "../../components/Reason";
@@ -15,6 +15,7 @@ import { Table } from "../../components/Table";
 import { Tag } from "../../components/Tag";
 import { TaskRows } from "../../components/TaskRows";
 import { count, day, joined, nameOf, prose } from "../../format";
+import { paths } from "../../paths";
 import { OnFile } from "../filing/OnFile";
 import { ChildMenu } from "./ChildMenu";
 import { Decisions } from "./Decisions";
@@ -28,7 +29,7 @@ export function Child(): ReactElement {
   const caseId = useId();
   const overview = useOverview();
   const { case: child, steps, tasks, exceptionReports, formSubmissions } = overview;
-  // Only a fact that was set by name has no such date.
+  // Only the facts that staff entered directly have no `knownOn`.
   const entered = overview.facts.filter(({ knownOn }) => knownOn === null);
   const isCarer = child.kind === "carer";
   const caption = [
@@ -52,7 +53,7 @@ export function Child(): ReactElement {
           {overview.bookingsToCheck?.map(({ bookingId, carersLeftOn }) => (
             <CarersLeft key={bookingId} on={carersLeftOn}>
               {" "}
-              <Link to={`/bookings/${bookingId}`}>Check the booking</Link>
+              <Link to={paths.booking(bookingId)}>Check the booking</Link>
             </CarersLeft>
           ))}
           {steps && !isCarer && <Steps overview={overview} steps={steps} />}
@@ -84,7 +85,7 @@ export function Child(): ReactElement {
             rows={exceptionReports}
             empty=""
             columns={{
-              About: ({ id, finding }) => <Link to={`/exception-reports/${id}`}>{prose(finding.message)}</Link>,
+              About: ({ id, finding }) => <Link to={paths.exceptionReport(id)}>{prose(finding.message)}</Link>,
               Written: ({ asOf }) => day(asOf),
               Status: (report) =>
                 report.acceptedUntil &&
@@ -118,7 +119,7 @@ function Steps({ overview, steps }: { overview: Api["CaseOverview"]; steps: Api[
     <Reason key={index} caseId={overview.id} reason={reason} sharing={furtherReasons} canAgree={canAgree} />
   );
   const notChecked = overview.notChecked ?? [];
-  // The other steps, and some findings, are under "What was not checked".
+  // The remaining steps, and some findings, appear under "What was not checked".
   const listed = steps.filter(({ needsAction, reason }) => needsAction || reason.list === "accepted");
   const notes = (overview.exceptions ?? [])
     .filter(({ step, finding }) => !step && !notChecked.some(({ clause }) => clause === finding.clauses[0]))
@@ -154,7 +155,7 @@ function Forms({ submissions }: { submissions: Api["FormSubmissionView"][] }): R
       rows={submissions}
       empty=""
       columns={{
-        Form: ({ id, form }) => <Link to={`/form-submissions/${id}`}>{titleOf(form)}</Link>,
+        Form: ({ id, form }) => <Link to={paths.submittedForm(id)}>{titleOf(form)}</Link>,
         "Filled in": ({ createdAt }) => day(createdAt),
       }}
     />

@@ -1,28 +1,29 @@
 import type { ReactElement } from "react";
-import { Link } from "react-router";
 import { can, label } from "../../api/council";
 import type { Api } from "../../api/types";
 import { Button } from "../../components/Button";
 import { Download } from "../../components/Download";
 import { Folded } from "../../components/Folded";
+import { Link } from "../../components/links";
+import { paths } from "../../paths";
 import { Siblings } from "./Siblings";
 import { askingTitle } from "../../steps";
 
 const RARE = [
-  ["createCareEvent", "event", "Record a review, plan or meeting"],
-  ["createCareEvent", "move", "Record a move or a breakdown"],
-  ["putCaseFact", "fact", "Enter a fact"],
-  ["submitForm", "form", "Fill in a form"],
-  ["createExceptionReport", "report", "Write an exception report"],
-  ["recordTrackerEntry", "tracker", "Add to a tracker, or update it"],
-  ["updateCase", "details", "Change details or carers"],
-  ["recordUrgentDecision", "decision", "Record a decision outside panel"],
-  ["closeCase", "status", "Close the case"],
-  ["reopenCase", "status", "Reopen the case"],
+  ["createCareEvent", paths.recordEvent, "Record a review, plan or meeting"],
+  ["createCareEvent", paths.recordMove, "Record a move or a breakdown"],
+  ["putCaseFact", paths.enterFact, "Enter a fact"],
+  ["submitForm", paths.fillInForm, "Fill in a form"],
+  ["createExceptionReport", paths.writeReport, "Write an exception report"],
+  ["recordTrackerEntry", paths.childTracker, "Add to a tracker, or update it"],
+  ["updateCase", paths.changeDetails, "Change details or carers"],
+  ["recordUrgentDecision", paths.decideUrgently, "Record a decision outside panel"],
+  ["closeCase", paths.closeOrReopen, "Close the case"],
+  ["reopenCase", paths.closeOrReopen, "Reopen the case"],
 ] as const;
 
-/** The screens that are only about a child's care. */
-const ABOUT_CARE = new Set(["event", "move", "report", "tracker"]);
+/** The screens that apply only to a child, and are not offered on a carer's record. */
+const ABOUT_CARE = new Set([paths.recordEvent, paths.recordMove, paths.writeReport, paths.childTracker]);
 
 /** Who works with the child, and what the user can do. */
 export function ChildMenu({ child }: { child: Api["CaseView"] }): ReactElement {
@@ -30,18 +31,20 @@ export function ChildMenu({ child }: { child: Api["CaseView"] }): ReactElement {
   const isCarer = child.kind === "carer";
   // A reviewing officer records only reviews.
   const rare = RARE.filter(
-    ([operation, to]) =>
-      operations.includes(operation) && (to !== "move" || can("cases.write")) && !(isCarer && ABOUT_CARE.has(to)),
+    ([operation, screen]) =>
+      operations.includes(operation) &&
+      (screen !== paths.recordMove || can("cases.write")) &&
+      !(isCarer && ABOUT_CARE.has(screen)),
   );
   const whyNoDecision =
     child.status === "open" && child.notOffered?.find(({ operation }) => operation === "recordUrgentDecision")?.reason;
   return (
     <div className="side">
       <div className="govuk-button-group">
-        <Button to="task" when={operations.includes("createAction")} isMain>
+        <Button to={paths.agreeAction(id)} when={operations.includes("createAction")} isMain>
           {askingTitle()}
         </Button>
-        <Button to="book" when={operations.includes("createBooking")}>
+        <Button to={paths.book(id)} when={operations.includes("createBooking")}>
           Book a panel
         </Button>
       </div>
@@ -61,20 +64,20 @@ export function ChildMenu({ child }: { child: Api["CaseView"] }): ReactElement {
       {!isCarer && <Siblings />}
       <ul className="govuk-list">
         <li>
-          <Link to="history">See the history</Link>
+          <Link to={paths.history(id)}>See the history</Link>
         </li>
         {operations.includes("setCaseRestriction") && (
           <li>
-            <Link to={`/access/${id}`}>Who can see this {isCarer ? "record" : "child"}</Link>
+            <Link to={paths.caseAccess(id)}>Who can see this {isCarer ? "record" : "child"}</Link>
           </li>
         )}
       </ul>
       {rare.length > 0 && (
         <Folded title="More actions">
           <ul className="govuk-list">
-            {rare.map(([, to, name]) => (
+            {rare.map(([, screen, name]) => (
               <li key={name}>
-                <Link to={to}>{name}</Link>
+                <Link to={screen(id)}>{name}</Link>
               </li>
             ))}
             {whyNoDecision && can("panel.record") && (
@@ -99,7 +102,7 @@ export function ChildMenu({ child }: { child: Api["CaseView"] }): ReactElement {
   );
 }
 
-/** What a data protection officer needs to answer a request. */
+/** The links with which a data protection officer answers a subject access request. */
 function Copies({ caseId }: { caseId: string }): ReactElement {
   return (
     <ul className="govuk-list govuk-list--spaced">
@@ -112,14 +115,14 @@ function Copies({ caseId }: { caseId: string }): ReactElement {
             <span className="quiet">It marks legal advice, and text that may be about other people.</span>
           </li>
           <li>
-            <Link to="copy">Prepare the child's copy</Link>
+            <Link to={paths.prepareCopy(caseId)}>Prepare the child's copy</Link>
             <span className="quiet">You choose what it leaves out.</span>
           </li>
         </>
       )}
       {can("audit.read") && (
         <li>
-          <Link to="readers">Who read or changed the records</Link>
+          <Link to={paths.readers(caseId)}>Who read or changed the records</Link>
         </li>
       )}
     </ul>

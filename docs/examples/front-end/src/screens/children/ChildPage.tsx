@@ -4,6 +4,7 @@ import type { Api } from "../../api/types";
 import { Offered } from "../../components/Offered";
 import { Page } from "../../components/Page";
 import { nameOf } from "../../format";
+import { paths } from "../../paths";
 
 /** The frame of a form about the child in the address. */
 export function ChildPage({
@@ -17,7 +18,7 @@ export function ChildPage({
 }): ReactElement {
   const child = useCase();
   return (
-    <Page title={title} caption={nameOf(child)} back={[`/children/${child.id}`, nameOf(child)]}>
+    <Page title={title} caption={nameOf(child)} back={[paths.child(child.id), nameOf(child)]}>
       {operation ? (
         <Offered by={child} operation={operation}>
           {children}

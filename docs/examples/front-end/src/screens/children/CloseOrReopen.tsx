@@ -4,13 +4,14 @@ import { useCase } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { longText, object } from "../../forms/schema";
+import { paths } from "../../paths";
 import { ChildPage } from "./ChildPage";
 
 const SCHEMA = object<Api["CaseClose"]>({ reason: longText("Reason") }, ["reason"]);
 
 export function CloseOrReopen(): ReactElement {
   const { id: caseId, etag, status } = useCase();
-  const to = `/children/${caseId}`;
+  const to = paths.child(caseId);
   const isOpen = status === "open";
   const title = isOpen ? "Close the case" : "Reopen the case";
 

@@ -1,16 +1,18 @@
 import type { ReactElement } from "react";
-import { Link, useLocation } from "react-router";
+import { useLocation } from "react-router";
 import { api } from "../../api/client";
 import { label } from "../../api/council";
 import { useId } from "../../api/read";
 import type { Api } from "../../api/types";
+import { Link } from "../../components/links";
 import { preselected } from "../../forms/Choice";
 import { Form, type Saved } from "../../forms/Form";
 import { longText, object } from "../../forms/schema";
+import { paths } from "../../paths";
 import { ChildPage } from "./ChildPage";
 
 const SCHEMA = object<Api["RecordsConfirm"]>({ reason: longText("Why are the records right?") }, ["reason"]);
-const QUESTIONS = "/weekly-list?list=questions";
+const QUESTIONS = paths.weeklyList({ list: "questions" });
 
 export function ConfirmRecords(): ReactElement {
   const caseId = useId();
@@ -27,7 +29,7 @@ export function ConfirmRecords(): ReactElement {
         <>
           <p>
             The question: {label("findings", code)}. If the records are wrong, correct them instead: in{" "}
-            <Link to={`/children/${caseId}/history`}>the history</Link>, or in your case system.
+            <Link to={paths.history(caseId)}>the history</Link>, or in your case system.
           </p>
           <Form name={code} schema={SCHEMA} button="Confirm the records" cancel={QUESTIONS} save={save} />
         </>

@@ -7,6 +7,7 @@ import type { Api } from "../../api/types";
 import { Offered } from "../../components/Offered";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { answersOf, date, fieldsOf, object, type Values } from "../../forms/schema";
+import { paths } from "../../paths";
 import { ChildPage } from "./ChildPage";
 import { EVENTS } from "./events";
 
@@ -17,7 +18,7 @@ export function CorrectEvent(): ReactElement {
   const event = useRead("event", () =>
     body(api.GET("/cases/{caseId}/care-events/{careEventId}", { params: { path } })),
   );
-  const to = `/children/${path.caseId}/history`;
+  const to = paths.history(path.caseId);
   const { startedOn, ...others } = fieldsOf(EVENTS[event.kind]);
   const schema = object<Api["CareEventUpdate"]>({ startedOn, withdrawnOn, ...others }, ["startedOn"]);
   const stored = answersOf(schema, event);

@@ -7,6 +7,7 @@ import { Page } from "../../components/Page";
 import { nameOf, prose } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { answersOf, date, object } from "../../forms/schema";
+import { paths } from "../../paths";
 import { canBeCorrected, QUESTIONS, useReport } from "./reports";
 
 type Answers = Api["ExceptionReportCreate"];
@@ -14,7 +15,7 @@ type Answers = Api["ExceptionReportCreate"];
 export function CorrectReport(): ReactElement {
   const report = useReport();
   const { id, caseId, code, clauses, reasons, plan, acceptedUntil, withdrawal } = report;
-  const back = `/exception-reports/${id}`;
+  const back = paths.exceptionReport(id);
   const accepts = !!acceptedUntil && can("exceptions.accept");
   const schema = object<Answers>(
     { ...QUESTIONS, acceptedUntil: accepts && date("Accept the delay until") },
@@ -27,7 +28,7 @@ export function CorrectReport(): ReactElement {
       api.POST("/cases/{caseId}/exception-reports", { params: { path: { caseId }, header }, body: correction }),
     );
     const next = created.status === "awaiting_signatures" ? " It now has to be signed." : "";
-    return { to: `/exception-reports/${created.id}`, message: `The report is corrected.${next}` };
+    return { to: paths.exceptionReport(created.id), message: `The report is corrected.${next}` };
   }
 
   return (

@@ -1,14 +1,15 @@
 import type { ReactElement } from "react";
-import { Link } from "react-router";
 import { all, api, body } from "../../api/client";
 import { useId, useRead } from "../../api/read";
 import type { Api } from "../../api/types";
+import { Link } from "../../components/links";
 import { Offered } from "../../components/Offered";
 import { Page } from "../../components/Page";
 import { nameOf } from "../../format";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { answersOf, fieldsOf, longText, type Schema, without } from "../../forms/schema";
+import { paths } from "../../paths";
 import { WhatCorrectingDoes } from "../bookings/CorrectDecision";
 import { withCarers } from "../item/outcomes";
 
@@ -21,13 +22,13 @@ export function CorrectUrgentDecision(): ReactElement {
     <Page
       title="Correct a decision outside panel"
       caption={nameOf(decision.child)}
-      back={[`/children/${decision.caseId}`, nameOf(decision.child)]}
+      back={[paths.child(decision.caseId), nameOf(decision.child)]}
     >
       <Offered by={decision} operation="correctDecision">
         <WhatCorrectingDoes what="decision" />
         <p className="narrow">
           If the decision was about another child or request,{" "}
-          <Link to={`/decisions/${decision.id}/withdraw`}>withdraw it instead</Link>.
+          <Link to={paths.withdrawDecision(decision.id)}>withdraw it instead</Link>.
         </p>
         <Outcomes decision={decision} />
       </Offered>
@@ -37,7 +38,7 @@ export function CorrectUrgentDecision(): ReactElement {
 
 function Outcomes({ decision }: { decision: Decision }): ReactElement {
   const { id, caseId } = decision;
-  const to = `/children/${caseId}`;
+  const to = paths.child(caseId);
   const { outcomes } = useRead("form", async () => {
     const own = await all((page) => api.GET("/decisions", { params: { query: { ...page, caseId } } }));
     const query = { requestType: own.find((one) => one.id === id)?.requestType ?? "" };

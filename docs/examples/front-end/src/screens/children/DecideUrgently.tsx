@@ -5,6 +5,7 @@ import { useId, useRead } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
+import { paths } from "../../paths";
 import { ChildPage } from "./ChildPage";
 
 export function DecideUrgently(): ReactElement {
@@ -23,7 +24,7 @@ export function DecideUrgently(): ReactElement {
 
 function Outcomes({ requestType }: { requestType: string }): ReactElement {
   const caseId = useId();
-  const to = `/children/${caseId}`;
+  const to = paths.child(caseId);
   const { outcomes } = useRead(requestType, () =>
     body(api.GET("/cases/{caseId}/urgent-decision-form", { params: { path: { caseId }, query: { requestType } } })),
   );

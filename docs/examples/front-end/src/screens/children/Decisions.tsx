@@ -1,12 +1,13 @@
 import type { ReactElement, ReactNode } from "react";
-import { Link } from "react-router";
 import { can, label } from "../../api/council";
 import { readDecisions, useOverview, useRead } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Carers } from "../../components/Carers";
+import { Link } from "../../components/links";
 import { Standing } from "../../components/Standing";
 import { Table } from "../../components/Table";
 import { day } from "../../format";
+import { paths } from "../../paths";
 
 type Decision = Api["DecisionSummary"];
 
@@ -19,7 +20,7 @@ export function Summaries({ decisions }: { decisions: Decision[] }): ReactNode {
     .map(({ id, summary }) => <div key={id}>{summary}</div>);
 }
 
-/** The overview has no recommendations, so they are read if a panel has heard the child. */
+/** The child's decisions. The overview lacks recommendations, so the list is fetched if a panel has heard the child. */
 export function useDecisions(): Decision[] {
   const { id: caseId, bookings, decisions } = useOverview();
   const isHeard = bookings?.some(({ decisionId, standing }) => decisionId || standing === "awaiting_decision");
@@ -42,7 +43,7 @@ export function Decisions(): ReactElement {
             columns={{
               Request: ({ id, requestType, carers }) => (
                 <>
-                  <Link to={`/bookings/${id}`}>{label("request_types", requestType)}</Link>
+                  <Link to={paths.booking(id)}>{label("request_types", requestType)}</Link>
                   <Carers names={carers} />
                 </>
               ),
@@ -68,10 +69,10 @@ export function Decisions(): ReactElement {
               ),
               Status: ({ standing }) => <Standing standing={standing} status="decided" />,
               Decision: ({ summary }) => summary,
-              // Only the decision's own page knows whether the person who recorded it can still correct it.
+              // The list does not say whether the user can still correct the decision. The linked screen checks that.
               Actions: ({ id, kind }) =>
                 kind === "urgent" &&
-                can("panel.record") && <Link to={`/decisions/${id}/correction`}>Correct or withdraw</Link>,
+                can("panel.record") && <Link to={paths.correctUrgentDecision(id)}>Correct or withdraw</Link>,
             }}
           />
         </section>

@@ -7,6 +7,7 @@ import type { Api } from "../../api/types";
 import { Choice, preselected } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { answersOf, date, longText, object, type Schema, simplest, tick } from "../../forms/schema";
+import { paths } from "../../paths";
 import { ChildPage } from "./ChildPage";
 
 type Answers = Api["CaseFactPut"] & { isNone: boolean };
@@ -17,7 +18,8 @@ export function EnterFact(): ReactElement {
   const facts = useFacts();
   const steps = useOverview().steps ?? [];
   const needed = [wanted, ...steps.flatMap(({ reason }) => reason.step?.facts.map(({ name }) => name) ?? [])];
-  // A policy has hundreds of facts, and the server takes many from records, such as a form or a decision.
+  // A policy has hundreds of facts, and the server derives many from forms or decisions. Offer only those that staff
+  // enter.
   const offered = facts.filter(({ name, isForStaff }) => needed.includes(name) || (showsAll && isForStaff));
   const ordered = offered.toSorted((one, other) => one.label.localeCompare(other.label));
   return (
@@ -40,7 +42,7 @@ export function EnterFact(): ReactElement {
 
 function Value({ fact }: { fact: Api["FactDescription"] }): ReactElement {
   const path = { caseId: useId(), fact: fact.name };
-  const to = `/children/${path.caseId}`;
+  const to = paths.child(path.caseId);
   const current = useRead(fact.name, () =>
     body(api.GET("/cases/{caseId}/facts/{fact}", { params: { path } })).catch(nullOn(404)),
   );

@@ -4,11 +4,13 @@ import type { Api } from "../../api/types";
 import { Table } from "../../components/Table";
 import { WayLink } from "../../components/WayLink";
 import { day } from "../../format";
+import { paths } from "../../paths";
 import { ChangedBy, FactValue, useFactChanges, useFactTitle } from "./factChanges";
 
 /** The facts that staff have entered. A wrong one can hide a delay, so each can be changed or taken back. */
 export function EnteredFacts({ facts }: { facts: Api["CaseFactView"][] }): ReactElement {
-  const to = `/children/${useId()}/fact`;
+  const caseId = useId();
+  const to = paths.enterFact(caseId);
   const title = useFactTitle();
   const changes = useFactChanges();
   return (
@@ -37,7 +39,7 @@ export function EnteredFacts({ facts }: { facts: Api["CaseFactView"][] }): React
               <WayLink way={{ to, name: "Change", choice: name }} about={title(name)} />
             )}{" "}
             {operations.includes("withdrawCaseFact") && (
-              <WayLink way={{ to: `${to}/withdraw`, name: "Take back", choice: name }} about={title(name)} />
+              <WayLink way={{ to: paths.withdrawFact(caseId), name: "Take back", choice: name }} about={title(name)} />
             )}
           </>
         ),

@@ -1,11 +1,13 @@
 import type { ReactElement } from "react";
-import { Link, useLocation } from "react-router";
+import { useLocation } from "react-router";
 import { all, api, body } from "../../api/client";
 import { useId, useOverview, usePolicy, useRead } from "../../api/read";
+import { Link } from "../../components/links";
 import { day } from "../../format";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import type { Values } from "../../forms/schema";
+import { paths } from "../../paths";
 import { ChildPage } from "./ChildPage";
 
 export function FillInForm(): ReactElement {
@@ -27,10 +29,10 @@ export function FillInForm(): ReactElement {
 
 function Questions({ form }: { form: string }): ReactElement {
   const caseId = useId();
-  const to = `/children/${caseId}`;
+  const to = paths.child(caseId);
   const { schema } = useRead(form, () => body(api.GET("/forms/{form}", { params: { path: { form } } })));
   const earlier = useOverview().formSubmissions?.filter((one) => one.form === form) ?? [];
-  // It says from which list the user came.
+  // The state names the list from which the user came. The link below passes it on.
   const { state } = useLocation();
 
   async function save({ refuseIfUnusual, ...content }: Values, header: Guards): Promise<Saved> {
@@ -50,7 +52,7 @@ function Questions({ form }: { form: string }): ReactElement {
           <p>This child has such a form already. To add what is missing, open it instead of filling in a new one:</p>
           {earlier.map(({ id, createdAt }, index) => (
             <p key={id}>
-              <Link to={`/form-submissions/${id}/change`} state={state}>
+              <Link to={paths.changeForm(id)} state={state}>
                 Form {index + 1}, filled in on {day(createdAt)}
               </Link>
             </p>

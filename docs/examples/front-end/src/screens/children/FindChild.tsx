@@ -1,9 +1,9 @@
 import { type ReactElement, Suspense, useEffect, useState } from "react";
-import { Link } from "react-router";
 import { api } from "../../api/client";
 import { usePages } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Failure } from "../../components/Failure";
+import { Link } from "../../components/links";
 import { Page } from "../../components/Page";
 import { List, useIsReturn } from "../../components/place";
 import { Table } from "../../components/Table";
@@ -11,6 +11,7 @@ import { Tag } from "../../components/Tag";
 import { day, nameOf } from "../../format";
 import { date, isBlank, object, text, type Values } from "../../forms/schema";
 import { SchemaForm } from "../../forms/SchemaForm";
+import { paths } from "../../paths";
 
 const SCHEMA = object<Api["CaseSearch"]>({
   name: text("Name", "Any word of the first or family name, or both."),
@@ -23,7 +24,7 @@ interface Search {
   words: Api["CaseSearch"];
 }
 
-/** For a user who comes back from a result. It can name a child, so it is only in memory. */
+/** The last search, shown again when the user returns from a result. It can name a child, so it is kept only in memory. */
 let lastSearch: Search | undefined;
 
 export function FindChild(): ReactElement {
@@ -51,7 +52,7 @@ export function FindChild(): ReactElement {
       </div>
       <p>
         A restricted case is found only by those who have access to it, which the head of service can give.{" "}
-        <Link to="/emergency-access">Open a restricted case in an emergency</Link>
+        <Link to={paths.takeEmergencyAccess()}>Open a restricted case in an emergency</Link>
       </p>
     </Page>
   );
@@ -72,7 +73,7 @@ function Results({ id, words }: Search): ReactElement {
         idOf={(child) => child.id}
         empty="No child that you can see matches. Check the spelling, or fill in fewer boxes."
         columns={{
-          Child: (child) => <Link to={`/children/${child.id}`}>{nameOf(child)}</Link>,
+          Child: (child) => <Link to={paths.child(child.id)}>{nameOf(child)}</Link>,
           Reference: ({ reference, kind }) => (kind === "carer" ? `${reference} (a carer)` : reference),
           "Date of birth": ({ dateOfBirth }) => day(dateOfBirth),
           Team: ({ team }) => team,

@@ -1,13 +1,14 @@
 import type { ReactElement, ReactNode } from "react";
-import { Link } from "react-router";
 import { all, api, body } from "../../api/client";
 import { can, label } from "../../api/council";
 import { useId, useOverview, useRead } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Carers } from "../../components/Carers";
+import { Link } from "../../components/links";
 import { Standing } from "../../components/Standing";
 import { Table } from "../../components/Table";
 import { day, joined, prose } from "../../format";
+import { paths } from "../../paths";
 import { ChildPage } from "./ChildPage";
 import { useDecisions } from "./Decisions";
 import { RECORDED_KINDS } from "./events";
@@ -16,7 +17,7 @@ import { kindOfMove, reasonOfMove, routeOfMove } from "./moves";
 
 type Entry = Api["TimelineEntryView"] & { fact?: FactChange };
 
-/** For the rows that the timeline lacks. */
+/** The base of the rows that this screen adds to the server's timeline. */
 const BLANK: Entry = {
   kind: "care_event",
   code: "",
@@ -62,7 +63,7 @@ export function History(): ReactElement {
     events.some(({ id, kind, counts }) => id === subjectId && kind === "permanence_plan" && counts === false);
   const moveOf = (entry: Entry): Api["CareMove"] | undefined =>
     moves.find(({ movedOn }) => isEpisode(entry) && entry.dayOn === movedOn);
-  // A list of Annex A shows a move without an episode.
+  // Add the moves that have no episode in the timeline, as when they come from an Annex A list.
   const listed = moves
     .filter((move) => !entries.some((entry) => moveOf(entry) === move))
     .map(({ movedOn }): Entry => ({ ...BLANK, code: "episode", dayOn: movedOn }));
@@ -109,7 +110,7 @@ export function History(): ReactElement {
       {can("cases.write") && moves.length > 0 && (
         <p>
           {keptHere ? (
-            <Link to={`/children/${path.caseId}/move`}>Correct the last move</Link>
+            <Link to={paths.recordMove(path.caseId)}>Correct the last move</Link>
           ) : (
             "Correct a move in your case system."
           )}
@@ -133,14 +134,14 @@ export function History(): ReactElement {
                 legalStatus={events.find(({ id }) => id === entry.subjectId)?.details.legalStatus}
               />
             ) : entry.kind === "care_event" && can("cases.write") && RECORDED_KINDS.includes(entry.code) ? (
-              <Link to={`/children/${path.caseId}/event/${entry.subjectId}`}>{describe(entry)}</Link>
+              <Link to={paths.correctEvent(path.caseId, entry.subjectId)}>{describe(entry)}</Link>
             ) : tasks.some(({ id }) => id === entry.subjectId) ? (
-              <Link to={`/follow-ups/${entry.subjectId}`}>{describe(entry)}</Link>
+              <Link to={paths.task(entry.subjectId)}>{describe(entry)}</Link>
             ) : (
               describe(entry)
             ),
           Note: note,
-          // The status of a decision is its type, which its summary has.
+          // A decision's `status` is its type, which the summary already shows.
           Status: ({ kind, status, standing, subjectId }) =>
             kind === "follow_up" && status === "cancelled" ? (
               tasks.find(({ id }) => id === subjectId)?.followUp.details.cancelledBy ? (

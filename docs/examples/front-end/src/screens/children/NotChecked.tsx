@@ -7,7 +7,7 @@ import { waysOfStep } from "../../steps";
 
 type One = Api["NotChecked"];
 
-/** A time limit that has not started can hide a delay of today, so only the other causes are folded away. */
+/** The causes whose rules are collapsed. `not_started` stays visible, because such a time limit can hide a present delay. */
 const FOLDED = {
   not_in_records: "The records do not show it",
   in_case_system: "Only your case system can show it",
@@ -17,7 +17,7 @@ const FOLDED = {
 const titleOf = ({ cause }: One): string =>
   cause === "not_started" ? "" : ((FOLDED as Record<string, string>)[cause] ?? FOLDED.not_in_records);
 
-/** The rules that apply to the child and cannot put them on a list, and what would have each checked. */
+/** Lists the rules that apply to the child but could not be checked, and what must be recorded for each to be checked. */
 export function NotChecked({ caseId, all }: { caseId: string; all: One[] }): ReactNode {
   if (all.length === 0) return null;
   const shown = (one: One, index: number): ReactElement => <Rule key={index} caseId={caseId} one={one} />;

@@ -1,6 +1,6 @@
 import { type ReactElement, type ReactNode, useId as useControlId, useState } from "react";
 import { api, body } from "../../api/client";
-import { withQuery } from "../../api/files";
+import { withQuery } from "../../api/query";
 import { useId, useRead } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Download } from "../../components/Download";

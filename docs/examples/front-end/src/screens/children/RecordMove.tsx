@@ -10,6 +10,7 @@ import { day, joined } from "../../format";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { answersOf, date, longText, object, oneOf, tick } from "../../forms/schema";
+import { paths } from "../../paths";
 import { ChildPage } from "./ChildPage";
 
 type Episode = Api["CareEventView"];
@@ -22,7 +23,7 @@ interface Move {
   hasSameCarers?: boolean;
 }
 
-/** The codes of the statutory return: another episode follows, with other carers or with the same. */
+/** Codes of the SSDA903 return: the reason for ending an episode that another follows, and two reasons for starting one. */
 const [NEXT_EPISODE, OTHER_CARERS, SAME_CARERS] = ["X1", "P", "T"];
 
 const MOVE = object<Move>(
@@ -108,7 +109,10 @@ function change({ caseId, id, etag }: Episode, update: Api["CareEventUpdate"], v
   return body(api.PATCH("/cases/{caseId}/care-events/{careEventId}", { params, body: update }));
 }
 
-/** Ends the episode that the child leaves. It comes first, so that a colleague's change stops the whole move. */
+/**
+ * Ends the episode that the child leaves. This request is sent first, so that a conflict with a colleague stops the
+ * whole move.
+ */
 function end(left: Episode, { startedOn, placementChange }: Move, today: string, version: string): Promise<Episode> {
   if (startedOn > today) throw mistake("/startedOn", "Record the move once it has happened.");
   if (startedOn <= (left.startedOn ?? ""))
@@ -122,7 +126,7 @@ function detailsOf({ placement, provider, hasSameCarers }: Move): Api["CareEvent
 
 function NewMove({ present }: { present: Episode }): ReactElement {
   const { id: caseId, asOf } = useOverview();
-  const to = `/children/${caseId}`;
+  const to = paths.child(caseId);
 
   async function save(move: Move, header: Guards): Promise<Saved> {
     await end(present, move, asOf, header["If-Match"]);
@@ -142,7 +146,7 @@ function NewMove({ present }: { present: Episode }): ReactElement {
 
 function Correction({ before, present }: Record<"before" | "present", Episode>): ReactElement {
   const { id, asOf } = useOverview();
-  const to = `/children/${id}`;
+  const to = paths.child(id);
   const stored = answersOf(MOVE, {
     ...present.details,
     startedOn: present.startedOn,
@@ -174,7 +178,7 @@ const REMOVAL = object<Api["ChangeReason"]>({ reason: longText("Why was it recor
 
 function Removal({ before, present }: Record<"before" | "present", Episode>): ReactElement {
   const { id, asOf } = useOverview();
-  const to = `/children/${id}`;
+  const to = paths.child(id);
 
   async function save({ reason: why }: Api["ChangeReason"], header: Guards): Promise<Saved> {
     await change(present, { withdrawnOn: asOf, why }, header["If-Match"]);

@@ -1,11 +1,11 @@
 import type { ReactElement, ReactNode } from "react";
-import { Link } from "react-router";
 import { api, body } from "../../api/client";
 import { can, choices, label, me } from "../../api/council";
 import { useRead } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Button } from "../../components/Button";
 import { Findings } from "../../components/Findings";
+import { Link } from "../../components/links";
 import { Offered } from "../../components/Offered";
 import { Page } from "../../components/Page";
 import { Summary } from "../../components/Summary";
@@ -13,6 +13,7 @@ import { WayLink } from "../../components/WayLink";
 import { day, joined, nameOf, prose } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { object, oneOf, text } from "../../forms/schema";
+import { paths } from "../../paths";
 import { wayToChallenge } from "../../steps";
 import { StaffName } from "../work/StaffName";
 import { canBeCorrected, ReportStatus, useReport } from "./reports";
@@ -22,11 +23,11 @@ const ENDINGS = { taken_back: "Taken back", sent_back: "Sent back", replaced: "R
 export function Report(): ReactElement {
   const report = useReport();
   const { id: reportId, acceptedUntil, withdrawal } = report;
-  // An accepted delay needs no signature, although older ones have a list of those who are to sign.
+  // An accepted delay needs no signature, although a report from an older version of the server can list missing ones.
   const isToSign = !acceptedUntil && !withdrawal;
   const signAs = isToSign ? report.signAs : [];
   const canWithdraw = report.operations.includes("withdrawExceptionReport");
-  const back = `/children/${report.caseId}`;
+  const back = paths.child(report.caseId);
   // An entry can name alternatives, joined by "|".
   const awaited = isToSign ? report.signOff.missing.flatMap((entry) => entry.split("|")) : [];
   const signatures = report.signatures.map(({ role, name, signedAt }) =>
@@ -45,7 +46,7 @@ export function Report(): ReactElement {
       params: { path: { reportId }, header },
       body: answers,
     });
-    return { to: `/exception-reports/${reportId}`, message: "The report is signed." };
+    return { to: paths.exceptionReport(reportId), message: "The report is signed." };
   }
 
   return (
@@ -74,7 +75,7 @@ export function Report(): ReactElement {
           [
             "Instead",
             withdrawal?.replacementId && (
-              <Link to={`/exception-reports/${withdrawal.replacementId}`}>Open the later report</Link>
+              <Link to={paths.exceptionReport(withdrawal.replacementId)}>Open the later report</Link>
             ),
           ],
           ["Signed by", signatures.join("\n")],
@@ -83,13 +84,17 @@ export function Report(): ReactElement {
       />
       <Findings findings={report.findings} />
       <div className="govuk-button-group">
-        <Button to="correct" when={canBeCorrected(report) && can("exceptions.write")} isMain={!!withdrawal}>
+        <Button
+          to={paths.correctReport(reportId)}
+          when={canBeCorrected(report) && can("exceptions.write")}
+          isMain={!!withdrawal}
+        >
           Correct the report
         </Button>
-        <Button to="send-back" when={canWithdraw && can("exceptions.accept")}>
+        <Button to={paths.sendReportBack(reportId)} when={canWithdraw && can("exceptions.accept")}>
           Send the report back
         </Button>
-        <Button to="withdraw" when={canWithdraw}>
+        <Button to={paths.withdrawReport(reportId)} when={canWithdraw}>
           Take back the report
         </Button>
         {acceptedUntil && !withdrawal && !can("actions.write") && <Challenge report={report} />}

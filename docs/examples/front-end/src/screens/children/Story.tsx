@@ -1,15 +1,16 @@
 import type { ReactElement, ReactNode } from "react";
-import { Link } from "react-router";
 import { can, label } from "../../api/council";
 import type { Api } from "../../api/types";
+import { Link } from "../../components/links";
 import { WayLink } from "../../components/WayLink";
 import { day, joined } from "../../format";
+import { paths } from "../../paths";
 import { wayToForm } from "../../steps";
 import { kindOfMove, reasonOfMove } from "./moves";
 
 type Kind = Api["PictureSpan"]["kind"];
 
-/** The name of each kind of span and its height, which tells the kinds apart without their colours. */
+/** The label and the bar's height for each kind of period. The heights tell the kinds apart without their colours. */
 const KINDS: Record<Kind, [name: string, height: number]> = {
   not_in_care: ["Not in care", 2],
   in_care: ["In care", 9],
@@ -21,12 +22,12 @@ const KINDS: Record<Kind, [name: string, height: number]> = {
   permanent_home: ["Below: long-term, adoptive or with parents", 16],
 };
 
-/** The legal statuses stand on this line, and the placements hang below it. */
+/** The picture's baseline. Legal statuses are drawn above it, and placements below it. */
 const LINE = 40;
 
 const isBelow = (kind?: Kind): boolean => kind === "placement" || kind === "permanent_home";
 
-/** Where the child is, and how they got there. */
+/** Shows the child's present situation, and a picture of their time in care. */
 export function Story({ overview }: { overview: Api["CaseOverview"] }): ReactElement {
   const { case: child, timeline, stage, stageSince, picture, planLabel, waitingFor } = overview;
   const care = timeline.timesInCare.at(-1);
@@ -70,7 +71,7 @@ export function Story({ overview }: { overview: Api["CaseOverview"] }): ReactEle
         (!timeline.keptHere ? (
           "Moves are recorded in your case system"
         ) : can("cases.write") ? (
-          <Link key="move" to="move">
+          <Link key="move" to={paths.recordMove(child.id)}>
             Record a move
           </Link>
         ) : (
@@ -112,7 +113,7 @@ function Picture({
   picture: Api["CarePicture"];
   start: string | null;
 }): ReactElement {
-  // A legal status that begins with a time in care covers it.
+  // Leave out the bar of a time in care if the bar of a legal status begins on the same day, and would hide it.
   const shown = spans.filter(
     ({ kind, from }, index) => kind !== "in_care" || spans[index + 1]?.from !== from || isBelow(spans[index + 1]?.kind),
   );

@@ -6,6 +6,7 @@ import { Findings } from "../../components/Findings";
 import { Page } from "../../components/Page";
 import { day, joined, nameOf } from "../../format";
 import { Answers } from "../../forms/Answers";
+import { paths } from "../../paths";
 
 export function SubmittedForm(): ReactElement {
   const submissionId = useId();
@@ -24,10 +25,10 @@ export function SubmittedForm(): ReactElement {
       title="Form"
       heading={title}
       caption={joined([nameOf(child), `Filled in on ${day(submission.createdAt)}`], " · ")}
-      back={caseId ? [`/children/${caseId}`, nameOf(child)] : undefined}
+      back={caseId ? [paths.child(caseId), nameOf(child)] : undefined}
     >
       <div className="govuk-button-group">
-        <Button to="change" when={submission.operations.includes("updateFormSubmission")}>
+        <Button to={paths.changeForm(submissionId)} when={submission.operations.includes("updateFormSubmission")}>
           Complete or correct this form
         </Button>
       </div>

@@ -8,6 +8,7 @@ import { joined } from "../../format";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { answersOf, object, oneOf, type Schema, type Values } from "../../forms/schema";
+import { paths } from "../../paths";
 import { ChildPage } from "./ChildPage";
 
 type Section = Api["TrackerSectionView"];
@@ -15,7 +16,7 @@ type Section = Api["TrackerSectionView"];
 const codeOf = ({ tracker, section }: Section): string => joined([tracker, section], "/");
 const nameOf = ({ trackerTitle, title, section }: Section): string => joined([trackerTitle, section && title], ": ");
 
-/** A deprecated field keeps its value, and is not shown. */
+/** A tracker's form, with its deprecated fields made read-only, so that they keep their values and are not shown. */
 function asked({ schema }: { schema: Schema }): Schema {
   const fields = Object.entries(schema.properties ?? {}).map(([name, field]) => [
     name,
@@ -57,7 +58,7 @@ export function Tracker(): ReactElement {
 
 function Add({ section }: { section: Section }): ReactElement {
   const caseId = useId();
-  const to = `/children/${caseId}`;
+  const to = paths.child(caseId);
   const schema = object<Api["TrackerEntryRecord"]>(
     { lead: section.lead.length > 1 && oneOf("Who leads", choices("roles", section.lead)), content: asked(section) },
     ["lead"],
@@ -73,7 +74,7 @@ function Add({ section }: { section: Section }): ReactElement {
 }
 
 function Change({ section, entry }: { section: Section; entry: Api["TrackerEntryView"] }): ReactElement {
-  const to = `/children/${entry.caseId}`;
+  const to = paths.child(entry.caseId);
   const stored = answersOf(section.schema, entry.content);
 
   async function save(content: Values, header: Guards): Promise<Saved> {

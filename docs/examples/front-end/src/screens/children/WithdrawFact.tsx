@@ -6,6 +6,7 @@ import { inWords } from "../../format";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { longText, object } from "../../forms/schema";
+import { paths } from "../../paths";
 import { ChildPage } from "./ChildPage";
 
 const SCHEMA = object<Api["ChangeReason"]>({ reason: longText("Why is it taken back?") }, ["reason"]);
@@ -31,7 +32,7 @@ export function WithdrawFact(): ReactElement {
 
 function Why({ fact }: { fact: Api["CaseFactView"] }): ReactElement {
   const path = { caseId: useId(), fact: fact.name };
-  const to = `/children/${path.caseId}`;
+  const to = paths.child(path.caseId);
 
   async function save(reason: Api["ChangeReason"], header: Guards): Promise<Saved> {
     await body(api.POST("/cases/{caseId}/facts/{fact}/withdrawal", { params: { path, header }, body: reason }));

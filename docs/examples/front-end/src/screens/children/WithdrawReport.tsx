@@ -6,13 +6,14 @@ import { Page } from "../../components/Page";
 import { joined, nameOf } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { longText, object } from "../../forms/schema";
+import { paths } from "../../paths";
 import { useReport } from "./reports";
 
 type Answers = Api["ExceptionReportWithdraw"];
 
 export function WithdrawReport({ sendBack = false }: { sendBack?: boolean }): ReactElement {
   const report = useReport();
-  const to = `/exception-reports/${report.id}`;
+  const to = paths.exceptionReport(report.id);
   const [title, question, message] = sendBack
     ? ["Send the report back", "What has to be corrected?", "The report is sent back. Its writer has a task."]
     : ["Take back the report", "Why is it taken back?", "The report is taken back."];

@@ -1,12 +1,13 @@
 import type { ReactElement } from "react";
-import { Link } from "react-router";
 import { api, body } from "../../api/client";
 import { useId, useOverview } from "../../api/read";
 import type { Api } from "../../api/types";
+import { Link } from "../../components/links";
 import { prose } from "../../format";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { object } from "../../forms/schema";
+import { paths } from "../../paths";
 import { ChildPage } from "./ChildPage";
 import { canBeCorrected, QUESTIONS } from "./reports";
 
@@ -36,16 +37,16 @@ export function WriteReport(): ReactElement {
       const { id } = await body(
         api.POST("/cases/{caseId}/exception-reports", { params: { path: { caseId }, header }, body: report }),
       );
-      return { to: `/exception-reports/${id}`, message: "The report is saved." };
+      return { to: paths.exceptionReport(id), message: "The report is saved." };
     }
-    return <Form key="report" schema={SCHEMA} button="Save the report" cancel={`/children/${caseId}`} save={save} />;
+    return <Form key="report" schema={SCHEMA} button="Save the report" cancel={paths.child(caseId)} save={save} />;
   }
 
   return (
     <ChildPage title="Write an exception report" operation="createExceptionReport">
       {sentBack.map(({ id, withdrawal }) => (
         <p className="govuk-inset-text narrow" key={id}>
-          <Link to={`/exception-reports/${id}/correct`}>Correct the report that was sent back</Link>
+          <Link to={paths.correctReport(id)}>Correct the report that was sent back</Link>
           <span className="quiet typed">{withdrawal?.reason}</span>
         </p>
       ))}

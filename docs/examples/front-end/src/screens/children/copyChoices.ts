@@ -1,4 +1,5 @@
-// What an officer has ticked for a child's copy, and the query that asks for that copy.
+// What the data protection officer has chosen to leave out of a child's copy of their records, and the query for that
+// copy.
 import type { Api } from "../../api/types";
 
 export type Part = Api["ExportChoice"];
@@ -14,7 +15,10 @@ export function marked(parts: Part[]): LeftOut {
   return new Set(parts.filter(({ isMarked }) => isMarked).map(({ id }) => id));
 }
 
-/** The marked parts of a kind, apart from texts that are restricted anywhere in the copy. */
+/**
+ * The ids of the parts of one kind that the server has marked for review, except texts that are restricted anywhere in
+ * the copy.
+ */
 export function ordinary(parts: Part[], kind: Part["kind"]): string[] {
   const restricted = new Set(parts.filter(({ isRestricted }) => isRestricted).map(({ id }) => id));
   return parts.filter((part) => part.isMarked && part.kind === kind && !restricted.has(part.id)).map(({ id }) => id);
@@ -24,7 +28,7 @@ export function isOffered(part: Part, leftOut: LeftOut): boolean {
   return !part.within.some((id) => leftOut.has(id));
 }
 
-/** It starts from all marked parts, so a text that is added after the screen was opened stays out. */
+/** The query leaves out all marked parts except those in `keep`, so a marked text that is added meanwhile is left out too. */
 export function queryOf(parts: Part[], leftOut: LeftOut): { leaveOut: "marked"; keep: string[]; omit: string[] } {
   const offered = parts.filter((part) => isOffered(part, leftOut));
   const kept = offered.filter(({ id }) => !leftOut.has(id));

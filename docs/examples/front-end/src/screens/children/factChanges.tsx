@@ -18,7 +18,7 @@ export interface FactChange {
   isTakenBack: boolean;
 }
 
-/** The oldest is first. There are none for a user who may not read the log of a sealed case. */
+/** The changes of the child's facts, oldest first. The list is empty if the user may not read a sealed case's history. */
 export function useFactChanges(): FactChange[] {
   const path = { caseId: useId() };
   const log = useRead("changes", () =>
@@ -31,9 +31,9 @@ export function useFactChanges(): FactChange[] {
     facts.set(change.subjectId, fact);
     for (const { pointer, after } of change.differences) fact[pointer] = after;
     if (typeof fact["/name"] !== "string") return [];
-    // The log has the name as it is stored.
+    // The history has the fact's name in snake case, and the rest of the API in camel case.
     const name = fact["/name"].replaceAll(/_(.)/g, (_, letter: string) => letter.toUpperCase());
-    // It has a value with several parts under longer pointers.
+    // The history splits a value with several parts into pointers below /value/.
     const hasParts = Object.keys(fact).some((pointer) => pointer.startsWith("/value/"));
     return {
       change,

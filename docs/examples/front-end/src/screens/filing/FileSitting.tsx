@@ -1,12 +1,13 @@
 import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { type ReactElement, useState } from "react";
-import { Link } from "react-router";
 import { api } from "../../api/client";
 import { label } from "../../api/council";
 import { useId, useMinutes } from "../../api/read";
+import { Link } from "../../components/links";
 import { Restricted } from "../../components/Restricted";
 import { Table } from "../../components/Table";
 import { day, joined, nameOf, prose } from "../../format";
+import { paths } from "../../paths";
 import { SittingPage } from "../sittings/SittingPage";
 import {
   documentName,
@@ -23,7 +24,7 @@ const MISTAKE = "It was ticked as filed by mistake.";
 export function FileSitting(): ReactElement {
   const sittingId = useId();
   const view = useMinutes();
-  // A row keeps its place when it is ticked.
+  // The order does not depend on the status, so that a row keeps its place when it is ticked.
   const tasks = useFiling(sittingId).toSorted(
     (one, other) => nameOf(one).localeCompare(nameOf(other)) || one.id.localeCompare(other.id),
   );
@@ -32,8 +33,8 @@ export function FileSitting(): ReactElement {
     <SittingPage title="File the documents">
       {isCorrected && (
         <p className="govuk-inset-text">
-          <Link to={`/sittings/${sittingId}/minutes`}>The minutes</Link> are to be corrected. When the chair has
-          approved the correction, each minute that has changed must be filed again.
+          <Link to={paths.minutes(sittingId)}>The minutes</Link> are to be corrected. When the chair has approved the
+          correction, each minute that has changed must be filed again.
         </p>
       )}
       {view && !view.complete && (
@@ -59,7 +60,7 @@ export function FileSitting(): ReactElement {
         columns={{
           Child: (task) => (
             <>
-              <Link to={`/children/${task.followUp.caseId}`}>{nameOf(task)}</Link>{" "}
+              {task.followUp.caseId && <Link to={paths.child(task.followUp.caseId)}>{nameOf(task)}</Link>}{" "}
               {view?.entries.some(({ caseId, restricted }) => restricted && caseId === task.followUp.caseId) && (
                 <Restricted />
               )}
@@ -69,7 +70,7 @@ export function FileSitting(): ReactElement {
             <>
               <strong>{documentName(task)}</strong>
               <span className="quiet">
-                <Link to={`/follow-ups/${task.id}`}>{prose(task.title)}</Link>
+                <Link to={paths.task(task.id)}>{prose(task.title)}</Link>
               </span>
               {!isReplaced(task, tasks) && <DownloadToFile task={task} />}
             </>

@@ -1,8 +1,9 @@
 import type { ReactNode } from "react";
-import { Link } from "react-router";
 import { useOverview, useRead } from "../../api/read";
+import { Link } from "../../components/links";
 import { Table } from "../../components/Table";
 import { day, prose } from "../../format";
+import { paths } from "../../paths";
 import { documentName, isReplaced, readFiling, whoseFile } from "./documents";
 
 /** The minutes and decisions of a child that are filed in the case system. */
@@ -23,7 +24,7 @@ export function OnFile(): ReactNode {
         columns={{
           Document: (task) => (
             <>
-              <Link to={`/follow-ups/${task.id}`}>{documentName(task)}</Link>
+              <Link to={paths.task(task.id)}>{documentName(task)}</Link>
               <span className="quiet">{prose(task.title)}</span>
               {isReplaced(task, all) && <span className="late">It was corrected since.</span>}
             </>

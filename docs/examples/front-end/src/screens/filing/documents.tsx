@@ -1,12 +1,13 @@
 // The documents that go on a file in the council's case system. Each is one task.
 import type { ReactElement, ReactNode } from "react";
-import { Link } from "react-router";
 import { all, api } from "../../api/client";
 import type { operations } from "../../api/schema";
 import { useRead } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Download } from "../../components/Download";
+import { Link } from "../../components/links";
 import { count, joined, listOf, nameOf } from "../../format";
+import { paths } from "../../paths";
 
 export type FilingTask = Api["TaskView"] & { filing: Api["FilingView"] };
 
@@ -46,7 +47,7 @@ export function progressOf(tasks: FilingTask[]): string {
   return `${current.filter(({ followUp }) => followUp.completedOn).length} of ${count(current.length, "document")} filed`;
 }
 
-/** A minute is named by the revision that last changed it, which may not be the latest. */
+/** The document's name. A minute has the number of the revision that last changed it, which may not be the latest revision. */
 export function documentName({ filing, followUp }: Pick<FilingTask, "filing" | "followUp">): string {
   if (filing.document === "decision") return "Note of the decision";
   const revision = Number(followUp.details.revision ?? filing.revision);
@@ -76,7 +77,7 @@ export function FilingLink({ sittingId }: { sittingId: string }): ReactNode {
   return (
     tasks.length > 0 && (
       <li>
-        <Link to={`/sittings/${sittingId}/filing`}>File the documents</Link>
+        <Link to={paths.fileSitting(sittingId)}>File the documents</Link>
         <span className="quiet">{progressOf(tasks)}</span>
       </li>
     )

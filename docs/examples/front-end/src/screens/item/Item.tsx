@@ -1,10 +1,10 @@
 import { type ReactElement, type ReactNode, Suspense } from "react";
-import { Link } from "react-router";
 import { api, body } from "../../api/client";
 import { can, label } from "../../api/council";
 import { useRead } from "../../api/read";
 import { nullOn } from "../../api/refusal";
 import { Failure } from "../../components/Failure";
+import { Link } from "../../components/links";
 import { Page } from "../../components/Page";
 import { Standing } from "../../components/Standing";
 import { Summary } from "../../components/Summary";
@@ -12,6 +12,7 @@ import { Tag } from "../../components/Tag";
 import { UrgentDecision } from "../../components/UrgentDecision";
 import { day, joined, listOf, nameOf, prose } from "../../format";
 import { Answers } from "../../forms/Answers";
+import { paths } from "../../paths";
 import { LegalAdvice } from "../bookings/LegalAdvice";
 import { PapersInBrief } from "../bookings/Papers";
 import { Recorded } from "../bookings/Recorded";
@@ -19,7 +20,7 @@ import { ItemForm } from "./ItemForm";
 import { attendanceForm, formsToFillIn, takesNotes } from "./questions";
 import { type Item as Records, useItem } from "./reads";
 
-/** All that the panel needs for one child, and all that is recorded for them. */
+/** The screen of one agenda item: what the panel needs to know about the child, and the form that records the hearing. */
 export function Item(): ReactElement {
   const item = useItem();
   const { view, hearing, sitting, agenda, siblings, minutes } = item;
@@ -32,7 +33,7 @@ export function Item(): ReactElement {
       title="Agenda item"
       heading={joined([entry && `${entry.number}.`, nameOf(booking.child)], " ")}
       caption={joined([label("request_types", booking.requestType), day(view.heldOn), booking.slotStartTime], " · ")}
-      back={[`/sittings/${sitting.id}`, "Sitting"]}
+      back={[paths.sitting(sitting.id), "Sitting"]}
     >
       <div className="with-side">
         <div>
@@ -51,11 +52,11 @@ export function Item(): ReactElement {
           <ul className="govuk-list">
             {siblings.map((sibling) => (
               <li key={sibling.bookingId}>
-                Heard with <Link to={`/bookings/${sibling.bookingId}/decision`}>{nameOf(sibling)}</Link>
+                Heard with <Link to={paths.agendaItem(sibling.bookingId)}>{nameOf(sibling)}</Link>
               </li>
             ))}
             <li>
-              <Link to={`/bookings/${view.id}`}>Open the booking</Link>
+              <Link to={paths.booking(view.id)}>Open the booking</Link>
             </li>
           </ul>
         </div>
@@ -71,9 +72,7 @@ export function Item(): ReactElement {
       <ItemForm item={item} />
       {view.booking.operations.includes("deferBooking") && (
         <p>
-          <Link to={`/bookings/${view.id}/take-off`}>
-            If the panel cannot hear it yet, put it off without a decision
-          </Link>
+          <Link to={paths.takeOff(view.id)}>If the panel cannot hear it yet, put it off without a decision</Link>
         </p>
       )}
     </Page>
@@ -94,7 +93,7 @@ function InBrief({ item: { view, hearing, agenda } }: { item: Records }): ReactE
         [
           "Child",
           overview ? (
-            <Link key="child" to={`/children/${caseId}`}>
+            <Link key="child" to={paths.child(caseId)}>
               {child?.reference}
             </Link>
           ) : (

@@ -1,7 +1,8 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { type ReactElement, useRef, useState } from "react";
-import { Link, useLocation, useNavigate } from "react-router";
+import { useLocation } from "react-router";
 import { Refusal } from "../../api/refusal";
+import { Link, useNavigate } from "../../components/links";
 import { announce } from "../../components/Notice";
 import { listOf, nameOf } from "../../format";
 import { Answers } from "../../forms/Answers";
@@ -10,6 +11,7 @@ import { errorsOf, type FormError, ID_PREFIX } from "../../forms/errors";
 import { ErrorSummary } from "../../forms/ErrorSummary";
 import { answersOf, fieldsOf, isBlank, isSame, type Schema } from "../../forms/schema";
 import { SchemaForm } from "../../forms/SchemaForm";
+import { type Address, paths, visited } from "../../paths";
 import { outcomesOf, withOvertaken } from "./outcomes";
 import { layoutOf, questions, recordedOf } from "./questions";
 import type { Item } from "./reads";
@@ -18,7 +20,7 @@ import { type ItemDraft, Saving } from "./saving";
 const UNRECORDED =
   "What you typed for the decision is not saved. It stays on the item until you choose an outcome or discard it.";
 
-/** Unlike `Form`, it saves several records, and its questions follow the chosen outcome. */
+/** The form of an agenda item. Unlike `Form`, it saves several records, and its questions depend on the chosen outcome. */
 export function ItemForm({ item }: { item: Item }): ReactElement | null {
   const { pathname } = useLocation();
   const address = `${pathname}#`;
@@ -67,10 +69,10 @@ export function ItemForm({ item }: { item: Item }): ReactElement | null {
         drafts.delete(address);
       }
       const message = saved.length > 0 ? `Saved for ${child}: ${listOf(saved)}.` : `Nothing changed for ${child}.`;
-      // The next screen is another child's.
+      // Each warning names the child, because it is shown on the next child's screen.
       announce({ message, warnings: warnings.map((one) => ({ ...one, message: `${child}: ${one.message}` })) });
       const isShared = isDecided && draft.values.decidesForSiblings === true && item.hearing.canShare;
-      await navigate(stays.current ? pathname : next(item, isShared), { replace: stays.current });
+      await navigate(stays.current ? visited({ pathname }) : next(item, isShared), { replace: stays.current });
     } catch (failure) {
       const isReused = failure instanceof Refusal && failure.problem.code === "key_reused";
       keep({ ...saving.draft, ...(isReused && { idempotencyKey: crypto.randomUUID() }) });
@@ -123,7 +125,7 @@ export function ItemForm({ item }: { item: Item }): ReactElement | null {
           >
             Save and stay
           </button>
-          <Link className="govuk-link" to={`/sittings/${item.sitting.id}`} onClick={() => drafts.delete(address)}>
+          <Link className="govuk-link" to={paths.sitting(item.sitting.id)} onClick={() => drafts.delete(address)}>
             Cancel
           </Link>
         </div>
@@ -132,7 +134,7 @@ export function ItemForm({ item }: { item: Item }): ReactElement | null {
   );
 }
 
-/** The user may have corrected the booking's carers since they began. Names that they typed here stay. */
+/** Updates a draft with the booking's current carers, which may have been corrected since. Names typed into this form stay. */
 function withCurrentCarers(draft: ItemDraft, carers: unknown): ItemDraft {
   const { values, recorded } = draft;
   const isUntouched = isSame(values.decision?.carers, recorded.decision?.carers);
@@ -149,10 +151,10 @@ function hasTypedDecision({ outcome, values, recorded }: ItemDraft): boolean {
 }
 
 /** The next child on the agenda, or after the last one the sitting. */
-function next({ view, agenda, siblings, sitting }: Item, skipsSiblings: boolean): string {
+function next({ view, agenda, siblings, sitting }: Item, skipsSiblings: boolean): Address {
   const place = agenda.findIndex(({ bookingId }) => bookingId === view.id);
   const entry = agenda.find((one, index) => place >= 0 && index > place && !(skipsSiblings && siblings.includes(one)));
-  return entry ? `/bookings/${entry.bookingId}/decision` : `/sittings/${sitting.id}`;
+  return entry ? paths.agendaItem(entry.bookingId) : paths.sitting(sitting.id);
 }
 
 /** A date that is half typed has no value, and would be dropped in silence. */
@@ -162,7 +164,10 @@ function halfTyped(): FormError[] {
     .map(({ id, labels }) => ({ id, title: labels?.[0]?.innerText, message: "Complete this answer, or clear it." }));
 }
 
-/** The server's pointers are within the request of one part, and name a sibling by the id of their booking. */
+/**
+ * Maps the errors of one request to the fields of the whole form, and replaces the ids of siblings' bookings with their
+ * names.
+ */
 function errorsIn(part: string, failure: unknown, schema: Schema, { siblings }: Item): FormError[] {
   if (!(failure instanceof Refusal)) return errorsOf(failure, schema, "");
   const outside: Record<string, string> = { "/outcome": "/outcome", "/forSiblings": "/decidesForSiblings", "": "" };

@@ -1,4 +1,4 @@
-// The council's own forms that are part of an item.
+// The council's own forms that are filled in as part of an agenda item.
 import { api, body } from "../../api/client";
 import { can } from "../../api/council";
 import { mistake } from "../../api/refusal";
@@ -27,7 +27,7 @@ export function merged(form: ItemForm, before: Values, typed: Values): Values {
   return answersOf(form.schema, { ...storedAnswers(form), ...Object.fromEntries(own) });
 }
 
-/** The refusal of an answer that a colleague has changed too, if there is one. */
+/** The error to show if the user and a colleague have both changed the same answer. */
 export function clashIn(form: ItemForm, before: Values, typed: Values): Error | undefined {
   const theirs = changedIn(form, before, storedAnswers(form));
   const name = changedIn(form, merged(form, before, typed), storedAnswers(form)).find((one) => theirs.includes(one));
@@ -35,7 +35,7 @@ export function clashIn(form: ItemForm, before: Values, typed: Values): Error | 
   return name && fieldsOf(form.schema)[name] ? mistake(`/${name}`, message) : undefined;
 }
 
-/** Returns what the council's rules say about the answers. */
+/** Saves one form, and returns its findings. */
 export async function saveForm(
   { form, submission }: ItemForm,
   { id: bookingId, caseId }: { id: string; caseId: string },

@@ -1,4 +1,4 @@
-// The outcomes that the screen of an item offers, and their forms.
+// The outcomes that the screen of an agenda item offers, and their forms.
 import { label as labelOf } from "../../api/council";
 import type { Api } from "../../api/types";
 import {
@@ -21,11 +21,11 @@ export interface Outcome {
   code: string;
   operation: "recordDecision" | "recordRecommendation" | "adjournBooking";
   schema: Schema;
-  /** The post that decides so, unless that is the panel or its chair. */
+  /** The post that decides this outcome, unless that is the panel or its chair. */
   decider?: string;
 }
 
-/** For a policy that has no outcome with which to put a child off. */
+/** The choice that adjourns the booking, for a policy that has no outcome for deferring a child. */
 const ADJOURNED: Outcome = {
   key: "adjourn",
   label: "Deferred to a later sitting",
@@ -34,7 +34,7 @@ const ADJOURNED: Outcome = {
   schema: object<Api["BookingAdjournment"]>({ reason: { ...text("Reasons"), maxLength: 2000 } }, ["reason"]),
 };
 
-/** A recommendation is offered only if the policy needs one for some outcome. */
+/** The outcomes to choose from. Recommendations are among them only if the policy needs one for some outcome. */
 export function outcomesOf(
   { booking, outcomes, offeredOutcomes, forms }: Api["BookingView"],
   { decidedByOthers }: Api["HearingView"],
@@ -75,7 +75,10 @@ export function outcomesOf(
   ];
 }
 
-/** The outcome that the user chose, if it is no longer offered. It keeps its form, because the quorum can come back. */
+/**
+ * Keeps the user's chosen outcome among the choices if the server has stopped offering it, because a lost quorum can
+ * come back.
+ */
 export function withOvertaken(offered: Outcome[], last: Outcome | undefined, key: string | undefined): Outcome[] {
   const isOvertaken = last && last.key === key && offered.length > 0 && !offered.some((one) => one.key === key);
   return isOvertaken ? [...offered, last] : offered;
@@ -84,20 +87,20 @@ export function withOvertaken(offered: Outcome[], last: Outcome | undefined, key
 /** The fields that few decisions need. */
 export const FOLDED = ["consensus", "memberViews", "decidedOn", "decidedBy", "onBehalfOf", "chairDecision"];
 
-/** Staff describe a further action in words. An action that already has a code keeps it. Siblings have their own question. */
+/** Adapts the server's form: an action's code is hidden but kept, and `forSiblings` is asked as a separate question. */
 export function forStaff(schema: Schema): Schema {
   return mapFields(without<Api["DecisionRecord"]>(schema, "forSiblings"), (field, name) =>
     name === "action" && field.pattern ? { type: "string", readOnly: true } : field,
   );
 }
 
-/** The answers for one outcome. What the user chose for another one may not be among its choices. */
+/** The request for one outcome. It drops answers that the user chose for another outcome, and that this one does not offer. */
 export function decisionOf(schema: Schema, outcome: string, values: Values): Api["DecisionRecord"] {
   const fields = fieldsOf(schema);
   const answers = Object.entries(answersOf(schema, values)).filter(
     ([name, value]) => !fields[name]?.oneOf || choiceOf(fields[name], value) !== undefined,
   );
-  // The server checks the answers against the type.
+  // The cast is safe, because the server validates the answers.
   return withCarers(schema, { ...Object.fromEntries(answers), outcome } as Api["DecisionRecord"]);
 }
 

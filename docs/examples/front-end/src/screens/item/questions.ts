@@ -1,4 +1,4 @@
-// The form of an item: who is in the room, the council's own forms, what was said, and the outcome.
+// The form of an agenda item: who is in the room, the council's own forms, what was said, and the outcome.
 import type { UiSchema } from "@rjsf/utils";
 import { can } from "../../api/council";
 import type { Api } from "../../api/types";
@@ -42,7 +42,7 @@ export interface ItemValues extends Values {
   decidesForSiblings?: boolean;
 }
 
-/** Another post's decision shows its day and its maker, because they are not the sitting's. */
+/** The form's layout. If a post other than the panel decides, its day and its maker are shown, and not collapsed. */
 export function layoutOf(chosen: Outcome | undefined): UiSchema {
   const shown = chosen?.decider ? ["decidedBy", "decidedOn"] : [];
   return {
@@ -74,7 +74,7 @@ export function takesNotes(item: Item): boolean {
     : sitting.operations.includes("draftMinutes");
 }
 
-/** The siblings who can get the same outcome. One who has a recommendation waits only for the decision. */
+/** The siblings who can get the same outcome. A sibling who already has a recommendation can share only a decision. */
 export function undecided({ hearing, siblings }: Item, { operation }: Outcome): Api["AgendaEntry"][] {
   return siblings.filter(
     ({ outcome, standing }) =>

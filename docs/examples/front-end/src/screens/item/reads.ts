@@ -1,4 +1,4 @@
-// The records that the screen of one item reads.
+// The records that the screen of one agenda item reads.
 import { all, api, body } from "../../api/client";
 import { useBooking, useId, useRead, useSitting } from "../../api/read";
 import { nullOn } from "../../api/refusal";

@@ -1,4 +1,4 @@
-// Saves the parts of an item one after the other: the attendance, the forms, the notes, and the outcome.
+// Saves an agenda item with one request after another: the attendance, the forms, the notes, and the outcome.
 import { api, body } from "../../api/client";
 import { can } from "../../api/council";
 import { mistake, nullOn, Refusal } from "../../api/refusal";
@@ -102,7 +102,7 @@ export class Saving {
     this.follow(hearing);
     if (hearing.quorum?.state === "not_quorate") this.warnings.push({ message: "There is no quorum for this item." });
     this.followChair(hearing);
-    // An outcome that was offered is sent, so that the server gives its own reason for a refusal.
+    // If the outcome was offered when the screen opened, still send it, so that a refusal has the server's own reason.
     const isOffered = outcomesOf(this.item.view, this.item.hearing).some(({ key }) => key === values.outcome);
     if (isOffered || values.outcome === UNDECIDED) return;
     this.current = { hearing, view: await body(api.GET("/bookings/{bookingId}", { params: { path } })) };
@@ -114,7 +114,7 @@ export class Saving {
     this.draft.etag = hearing.etag;
   }
 
-  /** The name that was filled in is that of the chair before the change. */
+  /** If the chair has changed and the user has not edited the prefilled name, replaces it with the new chair's. */
   private followChair({ chairName, recommendationId }: Api["HearingView"]): void {
     const { values, recorded } = this.draft;
     const [typed, filled] = [values.decision?.onBehalfOf, recorded.decision?.onBehalfOf];
@@ -205,7 +205,7 @@ export class Saving {
       this.warnings.push({ message: "Afterwards, open the booking and move it to its next sitting." });
       return;
     }
-    // The chair's name is filled in, but another post's decision is never in it.
+    // `onBehalfOf` is prefilled with the chair's name, which is wrong if another post decides.
     const { carers, ...answers } = decisionOf(schema, code, {
       ...values.decision,
       ...(decider && { onBehalfOf: values.deciderName }),

@@ -8,6 +8,7 @@ import { Page } from "../../components/Page";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { object, oneOf, text } from "../../forms/schema";
+import { paths } from "../../paths";
 import { TERM } from "./term";
 
 export function AppointMember(): ReactElement {
@@ -44,7 +45,7 @@ export function AppointMember(): ReactElement {
       if (!name) throw mistake("/personRef", "Choose a member of staff, or type a name below.");
       const member = { ...answers, panel, name, refuseIfUnusual: !isConfirmed } as Api["MemberAppoint"];
       const { findings } = await body(api.POST("/members", { params: { header }, body: member }));
-      return { to: "/members", message: "The member is appointed.", warnings: findings };
+      return { to: paths.members(), message: "The member is appointed.", warnings: findings };
     }
 
     return (
@@ -52,14 +53,14 @@ export function AppointMember(): ReactElement {
         schema={schema}
         uiSchema={{ "ui:options": { folded: ["qualifiedOn", "substituteFor"] } }}
         button="Appoint"
-        cancel="/members"
+        cancel={paths.members()}
         save={save}
       />
     );
   }
 
   return (
-    <Page title="Appoint a member" back={["/members", "Panel members"]}>
+    <Page title="Appoint a member" back={[paths.members(), "Panel members"]}>
       <Choice
         title="Which panel?"
         choices={council.panels.map(({ code, label }) => [code, label])}
@@ -71,7 +72,7 @@ export function AppointMember(): ReactElement {
   );
 }
 
-/** If the policy does not say which post chairs, the chair is appointed as such. */
+/** The posts on a panel. If the policy does not say which of them chairs, `panel_chair` is added. */
 function postsOf(code: string): string[] {
   const { posts = [], chair = [], sessions = [] } = panelOf(code) ?? {};
   const namesChair = chair.length > 0 || sessions.some((session) => session.chair.length > 0);

@@ -7,6 +7,7 @@ import { Offered } from "../../components/Offered";
 import { Page } from "../../components/Page";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { answersOf, date, object, oneOf, text } from "../../forms/schema";
+import { paths } from "../../paths";
 import { TERM } from "./term";
 
 export function ChangeMember(): ReactElement {
@@ -26,14 +27,14 @@ export function ChangeMember(): ReactElement {
         body: { ...answers, clear, refuseIfUnusual: !isConfirmed },
       }),
     );
-    return { to: "/members", message: "The appointment is changed.", warnings: findings };
+    return { to: paths.members(), message: "The appointment is changed.", warnings: findings };
   }
 
   return (
     <Page
       title="Change or end an appointment"
       caption={`${member.name} · ${label("roles", member.role)}`}
-      back={["/members", "Panel members"]}
+      back={[paths.members(), "Panel members"]}
     >
       <Offered by={member} operation="updateMember">
         <Form
@@ -41,7 +42,7 @@ export function ChangeMember(): ReactElement {
           stored={stored}
           etag={member.etag}
           button="Save the appointment"
-          cancel="/members"
+          cancel={paths.members()}
           save={save}
         />
       </Offered>

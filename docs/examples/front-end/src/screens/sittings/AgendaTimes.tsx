@@ -9,6 +9,7 @@ import { joined, nameOf } from "../../format";
 import { Field } from "../../forms/Field";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { type Choices, choiceOf, fieldsOf, object, oneOf, partOf, time } from "../../forms/schema";
+import { paths } from "../../paths";
 import { useAgenda } from "./Sitting";
 import { SittingPage } from "./SittingPage";
 
@@ -19,7 +20,7 @@ const USUAL_MINUTES = 30;
 export function AgendaTimes(): ReactElement {
   const sittingId = useId();
   const { entries, etag, sitting } = useAgenda(sittingId);
-  const to = `/sittings/${sittingId}`;
+  const to = paths.sitting(sittingId);
   const together = ({ number }: Api["AgendaEntry"]): Api["AgendaEntry"][] =>
     entries.filter((it) => it.number === number);
   const open = entries.filter(

@@ -6,6 +6,7 @@ import type { Api } from "../../api/types";
 import { Summary } from "../../components/Summary";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { date, isSame, object, text } from "../../forms/schema";
+import type { Address } from "../../paths";
 import { Gaps } from "./Gaps";
 import { MinutesPage } from "./MinutesPage";
 import { Entry, generalRows, lastShown } from "./MinutesText";
@@ -27,7 +28,7 @@ export function ApproveMinutes(): ReactElement {
   );
 }
 
-function form(view: Api["MinutesView"], to: string): ReactElement {
+function form(view: Api["MinutesView"], to: Address): ReactElement {
   const { id: minutesId, etag } = view;
 
   async function save(body: Api["SittingMinutesApproval"], header: Guards): Promise<Saved> {
@@ -50,7 +51,7 @@ function form(view: Api["MinutesView"], to: string): ReactElement {
   );
 }
 
-/** The text that the user has not seen on the Minutes screen. So the form's tag is never that of a text which was not shown. */
+/** Shows the parts of the minutes that the user has not seen on the Minutes screen, so that no one approves a text unseen. */
 function Unread({ view }: { view: Api["MinutesView"] }): ReactNode {
   const wasRead = lastShown.view?.id === view.id;
   const [seen] = useState((wasRead && lastShown.view) || view);

@@ -21,6 +21,7 @@ import {
   titleOf,
 } from "../../forms/schema";
 import { ObjectFieldTemplate } from "../../forms/templates";
+import { paths } from "../../paths";
 import { chairsAmong } from "./chairs";
 import { useAgenda } from "./Sitting";
 import { SittingPage } from "./SittingPage";
@@ -70,7 +71,7 @@ function Attendee(props: ObjectFieldTemplateProps): ReactElement {
   );
 }
 
-/** The staff by their ids, with anyone else who is already on the list. */
+/** The choices for a field that names a person: all staff, and anyone else who is already on the attendance list. */
 function usePeople({ attendance, apologies }: Api["SittingDetail"]): Choices {
   const staff = useRead("people", () =>
     all((page) => api.GET("/people", { params: { query: { ...page, kind: ["staff"] } } })).catch(nullOn(403)),
@@ -85,7 +86,7 @@ function usePeople({ attendance, apologies }: Api["SittingDetail"]): Choices {
 export function Attendance(): ReactElement {
   const detail = useSitting(useId());
   const { id: sittingId, etag, sitting, forms, notOffered, stoodDownBefore } = detail;
-  const to = `/sittings/${sittingId}`;
+  const to = paths.sitting(sittingId);
   const children: Choices = useAgenda(sittingId).entries.map((entry) => [entry.bookingId, nameOf(entry)]);
   const named = detail.attendance.flatMap((one) => [one, ...one.interests].flatMap(({ bookingId }) => bookingId ?? []));
   const offAgenda = [...new Set(named)]
@@ -97,7 +98,7 @@ export function Attendance(): ReactElement {
   );
   const [isAsked, setAsked] = useState(false);
 
-  // Staff choose a child or a colleague where the form asks for an id.
+  // Where the server's form asks for an id, offer the names of the children or the colleagues instead.
   function byName(field: Schema, name: string): Schema {
     if (name === "bookingId") return oneOf("Only for this child", [...children, ...offAgenda], HINT);
     if (name !== "personRef") return field;

@@ -10,6 +10,7 @@ import { count, type Named, nameOf } from "../../format";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { anyOf, type Choices, object, oneOf } from "../../forms/schema";
+import { paths } from "../../paths";
 import { takesCarers } from "../bookings/carers";
 import { useAgenda } from "./Sitting";
 import { SittingPage } from "./SittingPage";
@@ -24,7 +25,7 @@ interface Answers {
 
 export function BookSeveral(): ReactElement {
   const { sitting, notOffered } = useSitting(useId());
-  // A panel without a list of its own hears every type of request.
+  // A panel that lists no `requestTypes` hears every type of request.
   const heard = panelOf(sitting.panel)?.requestTypes;
   return (
     <SittingPage title="Book several children">
@@ -124,7 +125,8 @@ function Ticks({ requestType, listed }: { requestType: string; listed: Child[] }
       }
     }
     const booked = `Booked: ${count(ticked.length - refusals.length, "child", "children")}.`;
-    if (refusals.length === 0) return { to: `/sittings/${sittingId}${hasCarers ? "/carers" : ""}`, message: booked };
+    if (refusals.length === 0)
+      return { to: hasCarers ? paths.checkCarers(sittingId) : paths.sitting(sittingId), message: booked };
     await reads.invalidateQueries({ queryKey: ["agenda"] });
     if (questions.length === refusals.length)
       throw unusual(questions.length < ticked.length ? [booked, ...questions] : questions);
@@ -139,7 +141,7 @@ function Ticks({ requestType, listed }: { requestType: string; listed: Child[] }
       name={requestType}
       schema={schema}
       button="Book them"
-      cancel={`/sittings/${sittingId}`}
+      cancel={paths.sitting(sittingId)}
       asksIfUnusual
       save={save}
     />

@@ -6,6 +6,7 @@ import { Offered } from "../../components/Offered";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { answersOf, type Choices, date, longText, object } from "../../forms/schema";
+import { paths } from "../../paths";
 import { ARRANGEMENTS } from "./arrangements";
 import { SittingPage } from "./SittingPage";
 
@@ -21,7 +22,7 @@ const CANCEL = object<Api["SittingUpdate"]>({ reason: longText("Reason") }, ["re
 
 export function ChangeSitting(): ReactElement {
   const { id: sittingId, etag, sitting, notOffered } = useSitting(useId());
-  const to = `/sittings/${sittingId}`;
+  const to = paths.sitting(sittingId);
   const stored = answersOf(CHANGE, { ...sitting, reason: null });
 
   async function send(change: Api["SittingUpdate"], header: Guards, message: string): Promise<Saved> {

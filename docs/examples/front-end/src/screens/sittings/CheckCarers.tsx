@@ -7,11 +7,12 @@ import { mistake, Refusal } from "../../api/refusal";
 import { nameOf } from "../../format";
 import { Form, type Saved } from "../../forms/Form";
 import { isSame, object } from "../../forms/schema";
+import { paths } from "../../paths";
 import { carersField, takesCarers } from "../bookings/carers";
 import { useAgenda } from "./Sitting";
 import { SittingPage } from "./SittingPage";
 
-/** The names by the id of their booking. */
+/** The carers' names, by the id of the booking. */
 type Answers = Record<string, string[]>;
 
 /** The carers of all a sitting's undecided requests, in one form. */
@@ -19,7 +20,7 @@ export function CheckCarers(): ReactElement {
   const sittingId = useId();
   const entries = useAgenda(sittingId).entries.filter(takesCarers);
   const reads = useQueryClient();
-  const to = `/sittings/${sittingId}`;
+  const to = paths.sitting(sittingId);
   const stored: Answers = Object.fromEntries(entries.map(({ bookingId, carers }) => [bookingId, carers]));
   const fields = entries.map((entry) => [
     entry.bookingId,
@@ -32,7 +33,7 @@ export function CheckCarers(): ReactElement {
   async function save(answers: Answers, _: unknown, before: Answers): Promise<Saved> {
     for (const { bookingId, etag, carers } of entries) {
       const [typed = [], seen = []] = [answers[bookingId], before[bookingId]];
-      // What a colleague has changed stays, unless the user has changed it too.
+      // Skip the bookings that the user has not changed, so that a colleague's changes to them stay.
       if (isSame(typed, seen) || isSame(typed, carers)) continue;
       const params = { path: { bookingId }, header: { "If-Match": etag } };
       await api.PUT("/bookings/{bookingId}/carers", { params, body: { carers: typed } }).catch(async (failure) => {

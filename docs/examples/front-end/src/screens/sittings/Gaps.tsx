@@ -4,7 +4,7 @@ import { useRead } from "../../api/read";
 import type { Api } from "../../api/types";
 import { FILL_IN_ITEM_FORM } from "../../steps";
 
-/** What draft minutes still lack. */
+/** Lists what a draft of the minutes still lacks. */
 export function Gaps({ view: { entries, complete, minutes } }: { view: Api["MinutesView"] }): ReactNode {
   const query = { sittingId: minutes.sittingId, code: [FILL_IN_ITEM_FORM] };
   const forms = useRead("missing forms", () =>

@@ -1,11 +1,11 @@
 import { type ReactElement, type ReactNode, useEffect } from "react";
-import { Link } from "react-router";
 import { api, body } from "../../api/client";
 import { can, label } from "../../api/council";
 import { useId, useMinutes, useRead, useSitting } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Button } from "../../components/Button";
 import { Download } from "../../components/Download";
+import { Link } from "../../components/links";
 import { Offered } from "../../components/Offered";
 import { Summary } from "../../components/Summary";
 import { Tag } from "../../components/Tag";
@@ -13,6 +13,7 @@ import { WayLink } from "../../components/WayLink";
 import { day } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { object } from "../../forms/schema";
+import { paths } from "../../paths";
 import { FilingLink } from "../filing/documents";
 import { Gaps } from "./Gaps";
 import { Entry, generalRows, lastShown } from "./MinutesText";
@@ -28,21 +29,21 @@ function Start(): ReactElement {
 
   async function save(_: object, header: Guards): Promise<Saved> {
     await api.POST("/sittings/{sittingId}/minutes", { params: { path: { sittingId }, header }, body: {} });
-    return { to: `/sittings/${sittingId}/minutes`, message: "The draft is ready. Add what was said about each child." };
+    return { to: paths.minutes(sittingId), message: "The draft is ready. Add what was said about each child." };
   }
 
   if (!can("panel.record")) return <p>There are no minutes that you can read yet.</p>;
   return (
     <Offered by={{ ...sitting, notOffered }} operation="draftMinutes">
       <p>The draft will have the attendance and the decisions. You add only what was said.</p>
-      <Form schema={object({})} button="Start the minutes" cancel={`/sittings/${sittingId}`} save={save} />
+      <Form schema={object({})} button="Start the minutes" cancel={paths.sitting(sittingId)} save={save} />
     </Offered>
   );
 }
 
 function Written({ view }: { view: Api["MinutesView"] }): ReactElement {
   const { id, sittingId, status, operations, approvedOn, sentTo, revision, reason } = view.minutes;
-  const text = `/sittings/${sittingId}/minutes/text`;
+  const text = paths.writeMinutes(sittingId);
   const hasRestrictedPart = view.entries.some(({ restricted, privileged }) => restricted || privileged);
   const roles = (codes: string[]): string => codes.map((code) => label("roles", code)).join(", ");
   const unsent = [...new Set(view.missingRecipients.map(({ role }) => role))].filter((role) => !sentTo.includes(role));
@@ -68,7 +69,7 @@ function Written({ view }: { view: Api["MinutesView"] }): ReactElement {
         <ul className="govuk-list side">
           {mustCorrect && (
             <li>
-              <Button to="correct" isMain>
+              <Button to={paths.correctMinutes(sittingId)} isMain>
                 Correct the minutes
               </Button>
             </li>
@@ -78,19 +79,22 @@ function Written({ view }: { view: Api["MinutesView"] }): ReactElement {
           )}
           {operations.includes("approveSittingMinutes") && (
             <li>
-              <Button to="approve" isMain={can("panel.decide") && !isSentBack}>
+              <Button to={paths.approveMinutes(sittingId)} isMain={can("panel.decide") && !isSentBack}>
                 {can("panel.decide") ? "Approve the minutes" : "Record the chair's approval"}
               </Button>
             </li>
           )}
           {operations.includes("sendMinutesBack") && (
             <li>
-              <Button to="return">Send the draft back</Button>
+              <Button to={paths.sendMinutesBack(sittingId)}>Send the draft back</Button>
             </li>
           )}
           {operations.includes("distributeMinutes") && (
             <li>
-              <Button to="send" isMain={!view.outOfDate && (status === "approved" || unsent.length > 0)}>
+              <Button
+                to={paths.sendMinutes(sittingId)}
+                isMain={!view.outOfDate && (status === "approved" || unsent.length > 0)}
+              >
                 Send out the minutes
               </Button>
             </li>
@@ -111,7 +115,7 @@ function Written({ view }: { view: Api["MinutesView"] }): ReactElement {
           )}
           {operations.includes("draftMinutes") && !mustCorrect && (
             <li>
-              <Link to="correct">Correct the minutes</Link>
+              <Link to={paths.correctMinutes(sittingId)}>Correct the minutes</Link>
             </li>
           )}
         </ul>
@@ -124,7 +128,7 @@ function Written({ view }: { view: Api["MinutesView"] }): ReactElement {
           <p className="inline">
             {operations.includes("updateMinutes") && (
               <WayLink
-                way={{ to: entry.number ? `/bookings/${entry.bookingId}/decision` : text, name: "Write what was said" }}
+                way={{ to: entry.number ? paths.agendaItem(entry.bookingId) : text, name: "Write what was said" }}
                 about={entry.childName}
               />
             )}
@@ -138,7 +142,7 @@ function Written({ view }: { view: Api["MinutesView"] }): ReactElement {
   );
 }
 
-/** Why the minutes need more work. */
+/** Says if the minutes are out of date, or if the chair has sent the draft back. */
 function News({ view: { outOfDate, sentBack, sentToChairOn } }: { view: Api["MinutesView"] }): ReactNode {
   if (outOfDate) {
     return (
@@ -161,14 +165,14 @@ function News({ view: { outOfDate, sentBack, sentToChairOn } }: { view: Api["Min
   );
 }
 
-/** Completing the sitting's task sends the draft. */
+/** Links to the sitting's task to write the minutes, because completing that task sends the draft to the chair. */
 function SendToChair({ sittingId, isAgain }: { sittingId: string; isAgain: boolean }): ReactNode {
   const { items } = useRead("tasks", () => body(api.GET("/tasks", { params: { query: { sittingId, mine: true } } })));
   const task = items.find(({ followUp: { kind, code, caseId } }) => kind === "record" && code === "minutes" && !caseId);
   return (
     task && (
       <li>
-        <Button to={`/follow-ups/${task.id}`} isMain>
+        <Button to={paths.task(task.id)} isMain>
           {isAgain ? "Send the draft to the chair again" : "Send the draft to the chair"}
         </Button>
       </li>

@@ -2,13 +2,14 @@ import type { ReactElement, ReactNode } from "react";
 import { useMinutes } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Offered } from "../../components/Offered";
+import { type Address, paths } from "../../paths";
 import { SittingPage } from "./SittingPage";
 
 interface Props {
   title: string;
   operation: Api["Operation"];
-  /** The form, for the minutes and the address of their screen. */
-  children(view: Api["MinutesView"], address: string): ReactNode;
+  /** Renders the form. It gets the minutes, and the address of the Minutes screen. */
+  children(view: Api["MinutesView"], address: Address): ReactNode;
 }
 
 /** The frame of a form about the minutes of the sitting in the address. */
@@ -18,7 +19,7 @@ export function MinutesPage({ title, operation, children }: Props): ReactElement
     <SittingPage title={title} isInMinutes>
       {view ? (
         <Offered by={{ ...view.minutes, notOffered: view.notOffered }} operation={operation}>
-          {children(view, `/sittings/${view.minutes.sittingId}/minutes`)}
+          {children(view, paths.minutes(view.minutes.sittingId))}
         </Offered>
       ) : (
         <p>The sitting has no minutes yet.</p>

@@ -8,10 +8,10 @@ import { Summary } from "../../components/Summary";
 import { day, joined, listOf, prose } from "../../format";
 import { viewsOf } from "../bookings/Recorded";
 
-/** The minutes that the Minutes screen last showed. The screen that approves them reads them again, and compares. */
+/** The minutes that the Minutes screen last showed. ApproveMinutes compares them with the current text. */
 export const lastShown: { view?: Api["MinutesView"] } = {};
 
-/** Who was there, and what was said about no one child. */
+/** The parts of the minutes that are not about one child: who attended, the opening and the closing. */
 export function generalRows(view: Api["MinutesView"]): [string, string | null][] {
   const present = view.presentForSitting.map(({ person, note }) => named(person) + (note ? ` (${note})` : ""));
   return [

@@ -8,6 +8,7 @@ import type { Api } from "../../api/types";
 import { count, nameOf } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { anyOf, longText, object } from "../../forms/schema";
+import { paths } from "../../paths";
 import { useSittingField } from "../bookings/otherSitting";
 import { SittingPage } from "./SittingPage";
 import { useWaiting } from "./Waiting";
@@ -33,7 +34,7 @@ export function MoveBookings(): ReactElement {
 }
 
 function Moves({ bookings, bookingId }: { bookings: Booking[]; bookingId: string }): ReactElement {
-  const back = `/sittings/${useId()}`;
+  const back = paths.sitting(useId());
   const reads = useQueryClient();
   const first = useRead("booking", () => body(api.GET("/bookings/{bookingId}", { params: { path: { bookingId } } })));
   const schema = object<Answers>(
@@ -57,7 +58,7 @@ function Moves({ bookings, bookingId }: { bookings: Booking[]; bookingId: string
     if (ticked.length === 0) throw mistake("/bookings", "Tick at least one child.");
     if (!move.reason) throw mistake("/reason", "Give a reason.");
     const refusals: string[] = [];
-    // In turn, so that a child joins the sibling who was moved before them.
+    // One request after the other, so that a child joins the sibling who was moved before them.
     for (const booking of ticked) {
       const header = { "Idempotency-Key": `${guards["Idempotency-Key"]}-${booking.id}`, "If-Match": booking.etag };
       await api
@@ -66,7 +67,7 @@ function Moves({ bookings, bookingId }: { bookings: Booking[]; bookingId: string
     }
     const message = `Moved: ${count(ticked.length - refusals.length, "booking")}.`;
     if (refusals.length === 0)
-      return { to: ticked.length < bookings.length ? back : `/sittings/${move.sittingId}`, message };
+      return { to: ticked.length < bookings.length ? back : paths.sitting(move.sittingId), message };
     await reads.invalidateQueries({ queryKey: ["waiting"] });
     throw partlySaved([message, ...refusals]);
   }

@@ -5,6 +5,7 @@ import { useRead } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Button } from "../../components/Button";
 import { Summary } from "../../components/Summary";
+import { paths } from "../../paths";
 import { AGREE_APOLOGIES, answerToApologies, apologiesOf } from "../work/apologies";
 import { STATUSES } from "../work/Asked";
 import { StaffName } from "../work/StaffName";
@@ -13,7 +14,7 @@ export function hasApologised({ apologies }: Api["SittingDetail"]): boolean {
   return apologies.some(({ personRef }) => personRef === me.subject);
 }
 
-/** A member's own apologies for a coming sitting. Others see nothing. */
+/** Lets a panel member send or take back their apologies for a coming sitting. Other users see nothing. */
 export function OwnApologies({ detail }: { detail: Api["SittingDetail"] }): ReactNode {
   const canSend = detail.sitting.operations.includes("sendApologies");
   const canWithdraw = detail.sitting.operations.includes("withdrawApologies");
@@ -23,10 +24,10 @@ export function OwnApologies({ detail }: { detail: Api["SittingDetail"] }): Reac
       <h2>If you cannot come</h2>
       <Latest sittingId={detail.id} />
       <div className="govuk-button-group">
-        <Button to="apologies" when={canSend}>
+        <Button to={paths.sendApologies(detail.id)} when={canSend}>
           {hasApologised(detail) ? "Propose a substitute" : "Send my apologies"}
         </Button>
-        <Button to="apologies/withdraw" when={canWithdraw}>
+        <Button to={paths.withdrawApologies(detail.id)} when={canWithdraw}>
           Take back my apologies
         </Button>
       </div>

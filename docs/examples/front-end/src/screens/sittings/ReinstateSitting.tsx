@@ -5,13 +5,14 @@ import type { Api } from "../../api/types";
 import { Offered } from "../../components/Offered";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { longText, object } from "../../forms/schema";
+import { paths } from "../../paths";
 import { SittingPage } from "./SittingPage";
 
 const SCHEMA = object<Api["ChangeReason"]>({ reason: longText("Why does it take place after all?") }, ["reason"]);
 
 export function ReinstateSitting(): ReactElement {
   const { id: sittingId, etag, sitting, notOffered } = useSitting(useId());
-  const to = `/sittings/${sittingId}`;
+  const to = paths.sitting(sittingId);
 
   async function save(answers: Api["ChangeReason"], header: Guards): Promise<Saved> {
     const params = { path: { sittingId }, header };

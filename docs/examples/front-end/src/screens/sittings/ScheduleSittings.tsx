@@ -7,6 +7,7 @@ import { count, day } from "../../format";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { type Choices, date, object, oneOf } from "../../forms/schema";
+import { paths } from "../../paths";
 import { ARRANGEMENTS } from "./arrangements";
 
 const WAYS: Choices = [
@@ -38,15 +39,21 @@ async function save(answers: Api["SittingCreate"], header: Guards): Promise<Save
     ...skipped.map((on) => ({ message: `${day(on)} is left out because of a bank holiday.` })),
     ...made.flatMap(({ findings }) => findings),
   ];
-  return { to: "/sittings", message: `You have scheduled ${count(made.length, "sitting")}.`, warnings };
+  return { to: paths.sittings(), message: `You have scheduled ${count(made.length, "sitting")}.`, warnings };
 }
 
 export function ScheduleSittings(): ReactElement {
   return (
-    <Page title="Schedule sittings" back={["/sittings", "Sittings"]}>
+    <Page title="Schedule sittings" back={[paths.sittings(), "Sittings"]}>
       <Choice title="How many?" choices={WAYS} suggested="one" empty="">
         {(way) => (
-          <Form schema={way === "one" ? ONE : PERIOD} button="Schedule" cancel="/sittings" asksIfUnusual save={save} />
+          <Form
+            schema={way === "one" ? ONE : PERIOD}
+            button="Schedule"
+            cancel={paths.sittings()}
+            asksIfUnusual
+            save={save}
+          />
         )}
       </Choice>
     </Page>

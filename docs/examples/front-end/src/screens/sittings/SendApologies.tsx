@@ -6,12 +6,13 @@ import type { Api } from "../../api/types";
 import { Offered } from "../../components/Offered";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { longText, object, oneOf } from "../../forms/schema";
+import { paths } from "../../paths";
 import { hasApologised } from "./OwnApologies";
 import { SittingPage } from "./SittingPage";
 
 export function SendApologies(): ReactElement {
   const detail = useSitting(useId());
-  const to = `/sittings/${detail.id}`;
+  const to = paths.sitting(detail.id);
   const colleagues = useStaff().filter(([userId]) => userId !== me.subject);
   const isExcused = hasApologised(detail);
   const schema = object<Api["ApologiesCreation"]>(

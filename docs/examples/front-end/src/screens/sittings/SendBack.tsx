@@ -3,6 +3,7 @@ import { api } from "../../api/client";
 import type { Api } from "../../api/types";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { object, text } from "../../forms/schema";
+import type { Address } from "../../paths";
 import { MinutesPage } from "./MinutesPage";
 
 const COMMENT = text(
@@ -19,7 +20,7 @@ export function SendBack(): ReactElement {
   );
 }
 
-function form({ id: minutesId, etag }: Api["MinutesView"], to: string): ReactElement {
+function form({ id: minutesId, etag }: Api["MinutesView"], to: Address): ReactElement {
   async function save(body: Api["MinutesReturn"], header: Guards): Promise<Saved> {
     await api.POST("/minutes/{minutesId}/return", { params: { path: { minutesId }, header }, body });
     return { to, message: "The draft is back with the administrator." };

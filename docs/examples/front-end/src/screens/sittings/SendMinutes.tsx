@@ -5,6 +5,7 @@ import { useRead } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { anyOf, date, fieldsOf, object, partOf, tick } from "../../forms/schema";
+import type { Address } from "../../paths";
 import { MinutesPage } from "./MinutesPage";
 
 const UI = { "ui:options": { folded: ["distributedOn", "legalAdviceTaken", "chairConsent"] } };
@@ -17,7 +18,7 @@ export function SendMinutes(): ReactElement {
   );
 }
 
-function Recipients({ view, to }: { view: Api["MinutesView"]; to: string }): ReactElement {
+function Recipients({ view, to }: { view: Api["MinutesView"]; to: Address }): ReactElement {
   const { id: minutesId, etag, minutes, missingRecipients } = view;
   const filter = { sittingId: minutes.sittingId, kind: ["distribution" as const], code: ["minutes"] };
   const tasks = useRead("tasks", () => all((page) => api.GET("/tasks", { params: { query: { ...page, ...filter } } })));

@@ -1,5 +1,4 @@
 import { type ReactElement, type ReactNode, Suspense } from "react";
-import { Link } from "react-router";
 import { api, body } from "../../api/client";
 import { label, panelName, me } from "../../api/council";
 import { readDecisions, useId, useRead, useSitting } from "../../api/read";
@@ -9,6 +8,7 @@ import { Carers } from "../../components/Carers";
 import { Download } from "../../components/Download";
 import { Failure } from "../../components/Failure";
 import { Findings } from "../../components/Findings";
+import { Link } from "../../components/links";
 import { Page } from "../../components/Page";
 import { Standing } from "../../components/Standing";
 import { Summary } from "../../components/Summary";
@@ -17,6 +17,7 @@ import { Tag } from "../../components/Tag";
 import { TaskRows } from "../../components/TaskRows";
 import { WayLink } from "../../components/WayLink";
 import { count, day, joined, listOf, nameOf } from "../../format";
+import { paths } from "../../paths";
 import { NotInPack, notInPack, outstanding, papersDue } from "../bookings/Papers";
 import { takesCarers } from "../bookings/carers";
 import { Summaries } from "../children/Decisions";
@@ -48,7 +49,7 @@ export function Sitting(): ReactElement {
       title="Sitting"
       heading={`Sitting of ${day(sitting.heldOn)}`}
       caption={panelName(sitting.panel)}
-      back={["/sittings", "Sittings"]}
+      back={[paths.sittings(), "Sittings"]}
     >
       <div className="with-side">
         <Summary
@@ -79,7 +80,7 @@ export function Sitting(): ReactElement {
         <ul className="govuk-list side">
           {first && (
             <li>
-              <Button to={`/bookings/${first.bookingId}/decision`} isMain>
+              <Button to={paths.agendaItem(first.bookingId)} isMain>
                 {first === entries[0] ? "Start with the first item" : "Go to the next open item"}
               </Button>
             </li>
@@ -87,46 +88,46 @@ export function Sitting(): ReactElement {
           {sitting.operations.includes("recordAttendance") && (
             <li>
               {lacksMembers(detail) ? (
-                <Button to="attendance" isMain={!first}>
+                <Button to={paths.attendance(id)} isMain={!first}>
                   Record attendance
                 </Button>
               ) : (
-                <Link to="attendance">Change the attendance</Link>
+                <Link to={paths.attendance(id)}>Change the attendance</Link>
               )}
             </li>
           )}
           <li>
             {sitting.operations.includes("draftMinutes") ? (
-              <Button to="minutes">Minutes</Button>
+              <Button to={paths.minutes(id)}>Minutes</Button>
             ) : (
-              <Link to="minutes">Minutes</Link>
+              <Link to={paths.minutes(id)}>Minutes</Link>
             )}
           </li>
           <FilingLink sittingId={id} />
           {sitting.operations.includes("createBooking") && (
             <li>
-              <Link to="book">Book several children</Link>
+              <Link to={paths.bookSeveral(id)}>Book several children</Link>
             </li>
           )}
           {entries.some(takesCarers) && (
             <li>
-              <Link to="carers">Check the carers</Link>
+              <Link to={paths.checkCarers(id)}>Check the carers</Link>
             </li>
           )}
           {sitting.operations.includes("createBooking") &&
             entries.some(({ operations }) => operations.includes("moveBooking")) && (
               <li>
-                <Link to="times">Set the order and the times</Link>
+                <Link to={paths.agendaTimes(id)}>Set the order and the times</Link>
               </li>
             )}
           {sitting.operations.includes("updateSitting") && (
             <li>
-              <Link to="change">Move or cancel the sitting</Link>
+              <Link to={paths.changeSitting(id)}>Move or cancel the sitting</Link>
             </li>
           )}
           {sitting.operations.includes("reinstateSitting") && (
             <li>
-              <Link to="reinstate">Reinstate the sitting</Link>
+              <Link to={paths.reinstateSitting(id)}>Reinstate the sitting</Link>
             </li>
           )}
         </ul>
@@ -146,7 +147,7 @@ export function Sitting(): ReactElement {
   );
 }
 
-/** A child keeps the deadline that was given if the sitting, or their booking, is brought forward. */
+/** Names the children who keep a later deadline for papers, because the sitting or their booking was brought forward. */
 function keptDeadlines({ dates }: Api["SittingView"], entries: Api["AgendaEntry"][]): string[] {
   const own = dates.find(({ name }) => name.startsWith("paperworkDue"))?.on;
   const later = entries.filter(({ papersDueOn }) => own && papersDueOn && papersDueOn > own);
@@ -155,7 +156,7 @@ function keptDeadlines({ dates }: Api["SittingView"], entries: Api["AgendaEntry"
   );
 }
 
-/** Whether the list is still to be made. Substitutes can be on it before then, from their members' apologies. */
+/** Whether attendance is still to be recorded. Before that, the list can have entries from members' agreed apologies. */
 function lacksMembers({ sitting, attendance }: Api["SittingDetail"]): boolean {
   const isAgreed = ({ capacity, absent }: Api["AttendanceView"]): boolean =>
     sitting.status === "scheduled" && (capacity === "substitute" || absent === true);
@@ -180,7 +181,7 @@ function Agenda({ sittingId }: { sittingId: string }): ReactElement {
         }
         columns={{
           Child: (entry) => (
-            <Link to={`/bookings/${entry.bookingId}`}>
+            <Link to={paths.booking(entry.bookingId)}>
               {entry.number}. {nameOf(entry)}
             </Link>
           ),
@@ -200,7 +201,7 @@ function Agenda({ sittingId }: { sittingId: string }): ReactElement {
       />
       {removed.map(({ id, child, status }) => (
         <p key={id}>
-          Not on the agenda: <Link to={`/bookings/${id}`}>{nameOf(child)}</Link> <Tag status={status} />
+          Not on the agenda: <Link to={paths.booking(id)}>{nameOf(child)}</Link> <Tag status={status} />
         </p>
       ))}
     </section>
@@ -248,7 +249,7 @@ function decision(entry: Api["AgendaEntry"], ofSitting: Api["DecisionSummary"][]
   const { bookingId, standing, operations } = entry;
   const decisions = ofSitting.filter((one) => one.bookingId === bookingId);
   const isHeard = decisions.length > 0 || operations.includes("adjournBooking");
-  const to = `/bookings/${bookingId}/decision`;
+  const to = paths.agendaItem(bookingId);
   return (
     <>
       <Summaries decisions={decisions} />

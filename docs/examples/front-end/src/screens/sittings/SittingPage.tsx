@@ -3,6 +3,7 @@ import { panelName } from "../../api/council";
 import { useId, useSitting } from "../../api/read";
 import { Page } from "../../components/Page";
 import { day } from "../../format";
+import { paths } from "../../paths";
 
 /** The frame of a screen about the sitting in the address. */
 export function SittingPage({
@@ -19,7 +20,7 @@ export function SittingPage({
     <Page
       title={title}
       caption={`${panelName(panel)} · ${day(heldOn)}`}
-      back={isInMinutes ? [`/sittings/${id}/minutes`, "Minutes"] : [`/sittings/${id}`, "Sitting"]}
+      back={isInMinutes ? [paths.minutes(id), "Minutes"] : [paths.sitting(id), "Sitting"]}
     >
       {children}
     </Page>

@@ -5,6 +5,7 @@ import { usePages } from "../../api/read";
 import { Button } from "../../components/Button";
 import { Page } from "../../components/Page";
 import { SittingRows } from "../../components/SittingRows";
+import { paths } from "../../paths";
 
 export function Sittings(): ReactElement {
   const coming = usePages("coming", (cursor) =>
@@ -15,7 +16,7 @@ export function Sittings(): ReactElement {
   );
   return (
     <Page title="Sittings">
-      <Button to="new" when={can("panel.manage")} isMain>
+      <Button to={paths.scheduleSittings()} when={can("panel.manage")} isMain>
         Schedule sittings
       </Button>
       <h2 className="govuk-heading-m">Scheduled</h2>

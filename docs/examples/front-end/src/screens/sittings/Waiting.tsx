@@ -1,15 +1,19 @@
 // The children of a cancelled sitting who still need another.
 import type { ReactElement } from "react";
-import { Link } from "react-router";
 import { all, api } from "../../api/client";
 import { label } from "../../api/council";
 import { useRead } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Button } from "../../components/Button";
+import { Link } from "../../components/links";
 import { Table } from "../../components/Table";
 import { nameOf } from "../../format";
+import { paths } from "../../paths";
 
-/** A booking stays deferred when its child is booked anew, so only its open task says that it still waits. */
+/**
+ * The bookings that need another sitting. Open tasks identify them, because a booking stays deferred even if its child
+ * is rebooked.
+ */
 export function useWaiting(sittingId: string): Api["BookingSummary"][] {
   return useRead("waiting", async () => {
     const [bookings, tasks] = await Promise.all([
@@ -30,11 +34,15 @@ export function Waiting({ sittingId }: { sittingId: string }): ReactElement {
         rows={bookings}
         empty="No child that you can see has an open task to find another sitting."
         columns={{
-          Child: ({ id, child }) => <Link to={`/bookings/${id}`}>{nameOf(child)}</Link>,
+          Child: ({ id, child }) => <Link to={paths.booking(id)}>{nameOf(child)}</Link>,
           Request: ({ requestType }) => label("request_types", requestType),
         }}
       />
-      <Button to="move" when={bookings.some(({ operations }) => operations.includes("moveBooking"))} isMain>
+      <Button
+        to={paths.moveBookings(sittingId)}
+        when={bookings.some(({ operations }) => operations.includes("moveBooking"))}
+        isMain
+      >
         Move them to another sitting
       </Button>
     </section>

@@ -4,13 +4,14 @@ import { useId, useSitting } from "../../api/read";
 import { Offered } from "../../components/Offered";
 import { Form, type Saved } from "../../forms/Form";
 import { object } from "../../forms/schema";
+import { paths } from "../../paths";
 import { SittingPage } from "./SittingPage";
 
 const SCHEMA = object<object>({});
 
 export function WithdrawApologies(): ReactElement {
   const { id: sittingId, sitting } = useSitting(useId());
-  const to = `/sittings/${sittingId}`;
+  const to = paths.sitting(sittingId);
 
   async function save(): Promise<Saved> {
     await api.DELETE("/sittings/{sittingId}/apologies", { params: { path: { sittingId } } });

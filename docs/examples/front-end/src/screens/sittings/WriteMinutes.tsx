@@ -3,6 +3,7 @@ import { api } from "../../api/client";
 import type { Api } from "../../api/types";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { answersOf, longText, object } from "../../forms/schema";
+import type { Address } from "../../paths";
 import { MinutesPage } from "./MinutesPage";
 
 type Texts = Record<string, string | undefined>;
@@ -15,8 +16,8 @@ export function WriteMinutes(): ReactElement {
   );
 }
 
-/** The opening and the closing. A child who has moved to another sitting has no item here any more, so their notes are here too. */
-function General({ view, to }: { view: Api["MinutesView"]; to: string }): ReactElement {
+/** Edits the opening and the closing, and the notes on children whose booking has moved away and so has no agenda item here. */
+function General({ view, to }: { view: Api["MinutesView"]; to: Address }): ReactElement {
   const moved = view.entries.filter(({ number }) => !number);
   const schema = object<Texts>({
     opening: longText("Opening"),

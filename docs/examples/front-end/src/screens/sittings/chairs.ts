@@ -3,7 +3,10 @@ import type { Api } from "../../api/types";
 import { joined, listOf } from "../../format";
 import type { Choices } from "../../forms/schema";
 
-/** Those who sit on the panel, as the attendance form has them now. The API names a chair by their post. */
+/**
+ * The choices for the chair: the members and substitutes now on the attendance form. The API identifies a chair by
+ * their post.
+ */
 export function chairsAmong(
   list: Partial<Api["AttendanceRecord"]>,
   members: Api["MemberView"][],
@@ -21,7 +24,8 @@ export function chairsAmong(
   const posts = new Set([...present.map(({ role }) => role), ...chosen.flatMap((post) => post ?? [])]);
   return [...posts].map((post) => {
     const holders = present.filter(({ role }) => role === post);
-    // An answer that is no longer a choice would be sent unseen.
+    // Keep the chosen post among the choices even if its holder is absent. Otherwise it would be sent without being
+    // shown.
     if (holders.length === 0) return [post, `${label("roles", post)} (not present)`];
     return [post, joined([listOf([...new Set(holders.flatMap(({ name }) => name ?? []))]), label("roles", post)])];
   });

@@ -1,14 +1,15 @@
 import { type ReactElement, useEffect, useRef } from "react";
-import { Link } from "react-router";
 import { api, body } from "../../api/client";
+import { Link } from "../../components/links";
 import { Answers } from "../../forms/Answers";
 import { joined, listOf, nameOf } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { answersOf, type Choices, fieldsOf, object, oneOf, patchOf, type Values } from "../../forms/schema";
+import { paths } from "../../paths";
 import { meetingField, notesOf } from "./notes";
 import { type Entry, idOf, type Section } from "./sections";
 
-/** No section's code has a hyphen. */
+/** Two choices beside the sections. They cannot clash with a section's code, because no code has a hyphen. */
 const [STAYS, ARCHIVED] = ["stays-here", "leaves-tracker"];
 
 const HINT = "The policy checks a move against the child's records, and against your answers above.";
@@ -50,8 +51,8 @@ export function ChildAtMeeting(props: Props): ReactElement {
     },
     ["place"],
   );
-  const to = `/trackers/${idOf(section)}`;
-  // The notes are stored first. If the move is then refused, the next try must not conflict with them.
+  const to = paths.trackerMeeting(idOf(section));
+  // The versions that this form has saved. The notes are saved before the move, so a retry must not conflict with them.
   const ownVersions = useRef(new Map<string, string>());
 
   async function save({ content, place }: Outcome, header: Guards): Promise<Saved> {
@@ -89,7 +90,7 @@ export function ChildAtMeeting(props: Props): ReactElement {
         {nameOf(entry.child)}
       </h2>
       <p className="narrow">
-        {joined(why, " ")} <Link to={`/children/${entry.caseId}`}>Open the child's page</Link>
+        {joined(why, " ")} <Link to={paths.child(entry.caseId)}>Open the child's page</Link>
       </p>
       {entry.operations.includes("transferTrackerEntry") ? (
         <Form

@@ -1,12 +1,13 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { type ReactElement, useId as useElementId, useState } from "react";
-import { Link } from "react-router";
 import { all, api } from "../../api/client";
 import { can } from "../../api/council";
 import { useId, useRead } from "../../api/read";
+import { Link } from "../../components/links";
 import { Page } from "../../components/Page";
 import { Table } from "../../components/Table";
 import { count, day, daysBefore, joined, nameOf } from "../../format";
+import { paths } from "../../paths";
 import { ChildAtMeeting } from "./ChildAtMeeting";
 import { isNew, lookedAtOn } from "./notes";
 import { type Entry, idOf, type Section, useSections } from "./sections";
@@ -22,7 +23,7 @@ interface Progress {
   doneIds: string[];
 }
 
-/** By section and day, so that a visit to a child's page does not lose the meeting's place. */
+/** Each meeting's progress by section and day. It is outside React's state, so that it survives a visit to a child's page. */
 const progressOf = new Map<string, Progress>();
 
 /** Takes a meeting through one section, child by child. It reads the section once. */
@@ -63,7 +64,7 @@ function OfSection({ section, sections }: { section: Section; sections: Section[
     setProgress({ ...progress, ...part });
   }
 
-  /** Only the list says how a child fits. */
+  /** Puts a saved entry into the cached list. It keeps the two fields that only the list's response has. */
   function keep(saved: Entry): void {
     const merged = ({ noLongerFits, fittingSections }: Entry): Entry => ({ ...saved, noLongerFits, fittingSections });
     reads.setQueryData<Entry[]>(["entries"], (old) => old?.map((one) => (one.id === saved.id ? merged(one) : one)));
@@ -87,7 +88,7 @@ function OfSection({ section, sections }: { section: Section; sections: Section[
     <Page
       title={section.title}
       caption={section.section ? section.trackerTitle : undefined}
-      back={["/trackers", "Trackers"]}
+      back={[paths.trackers(), "Trackers"]}
     >
       <div className="filters">
         <Day title="This meeting" value={meetingOn} max={section.asOf} onChange={(on) => change({ meetingOn: on })} />
@@ -141,7 +142,8 @@ function OfSection({ section, sections }: { section: Section; sections: Section[
       {can("trackers.write") && (
         <p className="narrow files">
           {section.hasCondition && "Children join when their records show that they belong here. "}
-          To add another child, <Link to="/children">find the child</Link> and choose “Add to a tracker, or update it”.
+          To add another child, <Link to={paths.findChild()}>find the child</Link> and choose “Add to a tracker, or
+          update it”.
         </p>
       )}
     </Page>

@@ -1,9 +1,10 @@
 import type { ReactElement } from "react";
-import { Link } from "react-router";
 import { label } from "../../api/council";
+import { Link } from "../../components/links";
 import { Page } from "../../components/Page";
 import { Table } from "../../components/Table";
 import { joined } from "../../format";
+import { paths } from "../../paths";
 import { idOf, type Section, useSections } from "./sections";
 
 /** The council's trackers, with the number of children in each section. */
@@ -35,7 +36,7 @@ function Sections({ heading, rows }: { heading: string; rows: Section[] }): Reac
       columns={{
         [heading]: (one) => (
           <>
-            <Link to={`/trackers/${idOf(one)}`}>{one.title}</Link>
+            <Link to={paths.trackerMeeting(idOf(one))}>{one.title}</Link>
             <span className="quiet">{joined(one.lead.map((role) => label("roles", role)))}</span>
           </>
         ),

@@ -1,4 +1,4 @@
-// What a meeting reads and writes of an entry's content.
+// The fields of a tracker entry's `content` that a tracker meeting reads and writes.
 import { fieldsOf, type Schema } from "../../forms/schema";
 import type { Entry, Section } from "./sections";
 
@@ -12,7 +12,10 @@ export function lookedAtOn(section: Section, entry: Entry): string | undefined {
   return typeof value === "string" ? value : undefined;
 }
 
-/** If the meeting's day is filled in for the user, it is asked only for free text and for yes or no. */
+/**
+ * The form for a meeting's notes. If the section has a field for the meeting's day, only free texts and yes-or-no
+ * fields are asked.
+ */
 export function notesOf(section: Section): Schema {
   const isNote = (field: Schema): boolean =>
     field.type === "boolean" || (field.type === "string" && !field.format && !field.enum && !field.pattern);
@@ -22,7 +25,7 @@ export function notesOf(section: Section): Schema {
   return { type: "object", properties: Object.fromEntries(asked) };
 }
 
-/** A child whom the last meeting moved here is new to this section too. */
+/** Whether a child has joined the section since the last meeting, or was moved into it at that meeting. */
 export function isNew({ joinedOn, moves }: Entry, lastMeetingOn: string): boolean {
   const wasMovedThen = moves.some((move) => move.movedOn === lastMeetingOn && move.fromSection !== move.toSection);
   return joinedOn > lastMeetingOn || wasMovedThen;

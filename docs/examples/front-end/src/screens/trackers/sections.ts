@@ -6,7 +6,7 @@ import { joined } from "../../format";
 export type Section = Api["TrackerSectionView"];
 export type Entry = Api["TrackerEntryView"];
 
-/** The section's part of an address. No code has a hyphen. */
+/** The id of a section in an address. The hyphen is a safe separator, because no code has one. */
 export function idOf({ tracker, section }: Section): string {
   return joined([tracker, section], "-");
 }

@@ -1,16 +1,18 @@
 import type { ReactElement } from "react";
-import { Link, useSearchParams } from "react-router";
+import { useSearchParams } from "react-router";
 import { api, body } from "../../api/client";
 import { can, council, me } from "../../api/council";
-import { withQuery } from "../../api/files";
+import { withQuery } from "../../api/query";
 import { useRead } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Download } from "../../components/Download";
 import { Folded } from "../../components/Folded";
+import { Link } from "../../components/links";
 import { Page } from "../../components/Page";
 import { Summary } from "../../components/Summary";
 import { Table } from "../../components/Table";
 import { joined } from "../../format";
+import { type Address, paths } from "../../paths";
 import { Chart } from "./Chart";
 import { basisOf, monthOf, valueOf } from "./words";
 
@@ -37,11 +39,11 @@ const MEANINGS: [figure: string, meaning: string][] = [
 ];
 
 /** The address of the trend that suits this user: the given team's, or else their own team's. */
-export function trendAt(team = me.teams[0]): string {
-  return withQuery("/trend", { team: can("cases.read") ? team : undefined });
+export function trendAt(team = me.teams[0]): Address {
+  return paths.trend({ team: can("cases.read") ? team : undefined });
 }
 
-/** Whether children reach a permanent home sooner than they did. It prints on one side of A4. */
+/** The charts that show whether children reach a permanent home sooner than before. The page prints on one side of A4. */
 export function Trend(): ReactElement {
   const team = useSearchParams()[0].get("team") ?? undefined;
   const { measures, cautions } = useRead("trend", () => body(api.GET("/trend", { params: { query: { team } } })));
@@ -57,7 +59,7 @@ export function Trend(): ReactElement {
           <Download path={withQuery("/trend/table", { team })} mediaType="text/csv">
             Download the table (CSV)
           </Download>
-          {team && <Link to="/trend">See the whole council</Link>}
+          {team && <Link to={paths.trend()}>See the whole council</Link>}
           {me.teams
             .filter((own) => own !== team)
             .map((own) => (

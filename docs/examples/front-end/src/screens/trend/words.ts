@@ -17,7 +17,7 @@ export function monthOf({ monthEndsOn }: Value): string {
   return MONTH.format(new Date(monthEndsOn));
 }
 
-/** A number of the measure as staff read it. They think of a wait in months. */
+/** Converts a measure's value to the unit that is shown. Staff think of a wait in months. */
 export function shown({ unit }: Measure, number: number): number {
   return unit === "days" ? Math.round((10 * number) / DAYS_OF_MONTH) / 10 : number;
 }

@@ -1,18 +1,19 @@
 import type { ReactElement } from "react";
-import { Link, useSearchParams } from "react-router";
+import { useSearchParams } from "react-router";
 import { api } from "../../api/client";
-import { withQuery } from "../../api/files";
 import { usePages } from "../../api/read";
 import type { Api } from "../../api/types";
+import { Link } from "../../components/links";
 import { Page } from "../../components/Page";
 import { List } from "../../components/place";
 import { Table } from "../../components/Table";
 import { joined, nameOf, prose } from "../../format";
+import { paths } from "../../paths";
 import { useFilters, workerName } from "./filters";
 
 export function Changes(): ReactElement {
   const { team } = useFilters();
-  // The server checks it.
+  // The cast is safe, because the server refuses an unknown kind.
   const kind = useSearchParams()[0].getAll("kind") as Api["ChangeKind"][];
   const changes = usePages("changes", (cursor) =>
     api.GET("/weekly-changes", { params: { query: { team, kind, cursor, limit: 100 } } }),
@@ -21,7 +22,7 @@ export function Changes(): ReactElement {
     <Page
       title="Changes since last week"
       caption={team && `Team: ${team.join(", ")}`}
-      back={[withQuery("/overview", { team }), "Overview"]}
+      back={[paths.overview({ team }), "Overview"]}
     >
       <List name="Changes since last week">
         <Table
@@ -32,7 +33,7 @@ export function Changes(): ReactElement {
             Change: ({ label }) => <strong>{label}</strong>,
             Child: (child) => (
               <>
-                <Link to={`/children/${child.caseId}`}>{nameOf(child)}</Link>
+                <Link to={paths.child(child.caseId)}>{nameOf(child)}</Link>
                 <span className="quiet">{joined([workerName(child), child.team])}</span>
               </>
             ),
@@ -42,7 +43,7 @@ export function Changes(): ReactElement {
       </List>
       {kind.length > 0 && (
         <p>
-          <Link to={withQuery("/changes", { team })}>See all kinds of change</Link>
+          <Link to={paths.changes({ team })}>See all kinds of change</Link>
         </p>
       )}
     </Page>

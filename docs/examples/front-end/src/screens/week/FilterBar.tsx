@@ -1,11 +1,12 @@
 import { type FormEvent, type ReactElement, useId, useState } from "react";
-import { Link, useNavigate } from "react-router";
 import { me } from "../../api/council";
 import type { Api } from "../../api/types";
+import { Link, useNavigate } from "../../components/links";
 import type { Choices } from "../../forms/schema";
-import { type Filters, ofTeam, ofWorker, teamName, workerName } from "./filters";
+import type { Address, Filters } from "../../paths";
+import { ofTeam, ofWorker, teamName, workerName } from "./filters";
 
-/** Stands for the children without a team or a worker. The server stores no name with a space at its start. */
+/** The menu's value for "no team" or "no worker". It cannot clash with a name, because the server trims names. */
 const NONE = " none";
 
 const seesOthers = me.permissions.some(
@@ -15,9 +16,9 @@ const seesOthers = me.permissions.some(
 interface Props {
   filters: Filters;
   teams: Api["TeamCounts"][];
-  /** Only for a list of children, which can also be narrowed to the user's own. */
+  /** Given only on a list of children. The bar then also offers the stage, and the user's own children. */
   stages?: Api["StageCount"][];
-  addressOf(filters: Filters): string;
+  addressOf(filters: Filters): Address;
 }
 
 export function FilterBar({ filters, teams, stages, addressOf }: Props): ReactElement {

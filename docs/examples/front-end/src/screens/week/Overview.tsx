@@ -1,24 +1,24 @@
 import type { ReactElement } from "react";
-import { Link } from "react-router";
 import { api, body } from "../../api/client";
 import { can } from "../../api/council";
-import { withQuery } from "../../api/files";
 import { useRead } from "../../api/read";
 import type { Api } from "../../api/types";
 import { agreed } from "../../components/ChildRows";
 import { DataDay } from "../../components/DataDay";
 import { Folded } from "../../components/Folded";
+import { Link } from "../../components/links";
 import { Page } from "../../components/Page";
 import { List } from "../../components/place";
 import { Summary } from "../../components/Summary";
 import { Table } from "../../components/Table";
 import { ageOf, day, joined, nameOf } from "../../format";
+import { type Filters, paths } from "../../paths";
 import { trendAt } from "../trend/Trend";
-import { type Filters, listAt, useFigures, useFilters, workerName } from "./filters";
+import { listAt, useFigures, useFilters, workerName } from "./filters";
 import { Teams } from "./Teams";
 import { WeeklyFiles } from "./WeeklyFiles";
 
-/** As on the first sheet of the weekly page. */
+/** How many children are named, as on the first sheet of the printed weekly page. */
 const NAMED = 5;
 const NEWS_BY_NAME: Api["ChangeKind"][] = ["home_lost", "matched"];
 
@@ -48,7 +48,7 @@ export function Overview(): ReactElement {
     <Page
       title="How the children are doing"
       caption={joined([team && `Team: ${team.join(", ")}`, day(asOf), knownTo && `data up to ${day(knownTo)}`], " · ")}
-      back={team && ["/overview", "All teams"]}
+      back={team && [paths.overview(), "All teams"]}
     >
       {cautions.length > 0 ? (
         <p className="govuk-inset-text">{cautions.join(" ")}</p>
@@ -70,8 +70,8 @@ export function Overview(): ReactElement {
           Open the list for the meeting
         </Link>
         {can("reports.read") && <Link to={trendAt(team?.[0])}>See the trend over three years</Link>}
-        <Link to={withQuery("/all-tasks", { show: "agreed", team })}>See the agreed actions</Link>
-        {!team && <Link to="/set-aside">See which rules are set aside</Link>}
+        <Link to={paths.allTasks({ show: "agreed", team })}>See the agreed actions</Link>
+        {!team && <Link to={paths.setAside()}>See which rules are set aside</Link>}
       </div>
       <WeeklyFiles filters={{ team }} list={["overdue", "the overdue list"]} />
       <List name="Overview">
@@ -95,7 +95,7 @@ function News({ figures: { since, changes }, filters: { team } }: Part): ReactEl
   ).items;
   const isNamed = ({ kind }: Api["ChangeCount"]): boolean => NEWS_BY_NAME.includes(kind);
   const link = ({ kind, label, children }: Api["ChangeCount"]): ReactElement => (
-    <Link key={kind} to={withQuery("/changes", { kind, team })}>
+    <Link key={kind} to={paths.changes({ kind, team })}>
       {label}: {children}
     </Link>
   );
@@ -111,8 +111,7 @@ function News({ figures: { since, changes }, filters: { team } }: Part): ReactEl
             .filter(({ kind }) => kind === change.kind)
             .map((child) => (
               <span className="quiet" key={child.caseId}>
-                <Link to={`/children/${child.caseId}`}>{nameOf(child)}</Link> ({joined([workerName(child), child.team])}
-                )
+                <Link to={paths.child(child.caseId)}>{nameOf(child)}</Link> ({joined([workerName(child), child.team])})
               </span>
             ))}
         </p>
@@ -120,7 +119,7 @@ function News({ figures: { since, changes }, filters: { team } }: Part): ReactEl
       <p className="inline">{changes?.filter((change) => !isNamed(change)).map(link)}</p>
       {!!changes?.length && (
         <p>
-          <Link to={withQuery("/changes", { team })}>See each change and its reason</Link>
+          <Link to={paths.changes({ team })}>See each change and its reason</Link>
         </p>
       )}
     </section>
@@ -182,7 +181,7 @@ function Breaches({ figures: { breaches, acceptedBreaches }, filters }: Part): R
         columns={{
           "Gravest first": (row) => (
             <>
-              <Link to={`/children/${row.caseId}`}>{nameOf(row)}</Link>
+              <Link to={paths.child(row.caseId)}>{nameOf(row)}</Link>
               {row.age !== null && `, ${ageOf(row)}`}
               <span className="quiet">{joined([workerName(row), row.team])}</span>
             </>

@@ -1,14 +1,16 @@
 import { type ReactElement, type SyntheticEvent, useState } from "react";
-import { Link, useSearchParams } from "react-router";
+import { useSearchParams } from "react-router";
 import { all, api, body } from "../../api/client";
 import { can, me } from "../../api/council";
-import { withQuery } from "../../api/files";
+import { withQuery } from "../../api/query";
 import { usePolicy, useRead } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Download } from "../../components/Download";
+import { Link } from "../../components/links";
 import { Page } from "../../components/Page";
 import { Table } from "../../components/Table";
 import { day } from "../../format";
+import { paths } from "../../paths";
 import { trendAt } from "../trend/Trend";
 import { WeeklyFiles } from "./WeeklyFiles";
 
@@ -25,7 +27,7 @@ const reach = me.permissions.find(({ permission }) => permission === "cases.read
 const seesAll = reach.includes("all");
 const ownTeams = reach.includes("team") ? me.teams : [];
 
-/** A manager's own team, because its figures are exact and the council's are not. */
+/** The filter to begin with: a manager's own team, because they get exact figures for it, and rounded ones for the council. */
 const FIRST: Question = { team: seesAll ? undefined : ownTeams[0] };
 
 export function useReports(): Api["ReportDefinition"][] {
@@ -86,7 +88,7 @@ export function Reports(): ReactElement {
     <Page title="Reports">
       <p className="inline">
         <Link to={trendAt()}>See the trend over three years</Link>
-        <Link to="/set-aside">See which rules are set aside</Link>
+        <Link to={paths.setAside()}>See which rules are set aside</Link>
       </p>
       {can("exceptions.read") && (
         <>
@@ -141,7 +143,7 @@ export function ReportRows({ reports, question = FIRST }: { reports: Report[]; q
 
   function file(report: Report, part: string, name: string, mediaType?: string): ReactElement {
     const path = withQuery(`/reports/${report.code}/${part}`, { team, periodFrom, periodTo: lastDay(report) });
-    // With the key, an error goes when the question changes.
+    // The key resets the download's error when the team or the period changes.
     return (
       <Download key={path} path={path} mediaType={mediaType}>
         {name}
@@ -165,7 +167,7 @@ export function ReportRows({ reports, question = FIRST }: { reports: Report[]; q
             {report.title}
             <span className="quiet">{period(report)}</span>
             {report.reasonFact && isExact && can("cases.write") && (
-              <Link to={withQuery("/reports/reasons", { team })}>See the children, and give the reasons</Link>
+              <Link to={paths.undecidedReasons({ team })}>See the children, and give the reasons</Link>
             )}
           </>
         ),

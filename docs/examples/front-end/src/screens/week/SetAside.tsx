@@ -1,13 +1,14 @@
 import { type FormEvent, type ReactElement, useState } from "react";
-import { Link, useNavigate, useSearchParams } from "react-router";
+import { useSearchParams } from "react-router";
 import { api, body } from "../../api/client";
 import { can } from "../../api/council";
-import { withQuery } from "../../api/files";
 import { useRead } from "../../api/read";
 import type { Api } from "../../api/types";
+import { Link, useNavigate } from "../../components/links";
 import { Page } from "../../components/Page";
 import { Table } from "../../components/Table";
 import { day, joined } from "../../format";
+import { paths } from "../../paths";
 
 const SOURCES: Partial<Record<Api["SetAsideClause"]["basis"], string>> = {
   law: "The law",
@@ -20,7 +21,7 @@ interface Period {
   periodTo?: string;
 }
 
-/** For the owner of the policy: the rules that staff most often set aside, today or over a period. */
+/** Shows the owner of the policy which rules staff most often set aside, by accepting a delay or dropping a task. */
 export function SetAside(): ReactElement {
   const [search] = useSearchParams();
   const period: Period = {
@@ -63,7 +64,7 @@ export function SetAside(): ReactElement {
               {tasks.map((task) => (
                 <span className="quiet" key={task.code}>
                   {canOpen && !hasPeriod ? (
-                    <Link to={withQuery("/all-tasks", { show: "dropped", clause, code: task.code })}>
+                    <Link to={paths.allTasks({ show: "dropped", clause, code: task.code })}>
                       {task.label}: {task.dropped}
                     </Link>
                   ) : (
@@ -78,7 +79,7 @@ export function SetAside(): ReactElement {
       />
       {canOpen && (
         <p>
-          <Link to="/all-tasks?show=dropped">See all dropped tasks</Link>
+          <Link to={paths.allTasks({ show: "dropped" })}>See all dropped tasks</Link>
         </p>
       )}
     </Page>
@@ -106,7 +107,7 @@ function PeriodForm({ period, today, isRounded }: FormProps): ReactElement {
 
   function apply(event: FormEvent): void {
     event.preventDefault();
-    void navigate(withQuery("/set-aside", { ...chosen, periodTo: chosen.periodTo || today }));
+    void navigate(paths.setAside({ ...chosen, periodTo: chosen.periodTo || today }));
   }
 
   const field = (name: keyof Period, title: string, max: string, min?: string): ReactElement => (
@@ -152,7 +153,7 @@ function PeriodForm({ period, today, isRounded }: FormProps): ReactElement {
       {field("periodTo", "Last day (optional)", today, chosen.periodFrom)}
       <div className="inline">
         <button className="govuk-button">Show the period</button>
-        {(period.periodFrom ?? period.periodTo) && <Link to="/set-aside">Show what is in force today</Link>}
+        {(period.periodFrom ?? period.periodTo) && <Link to={paths.setAside()}>Show what is in force today</Link>}
       </div>
     </form>
   );

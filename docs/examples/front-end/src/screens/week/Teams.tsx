@@ -1,9 +1,9 @@
 import type { ReactElement, ReactNode } from "react";
-import { Link } from "react-router";
-import { withQuery } from "../../api/files";
 import type { Api } from "../../api/types";
+import { Link } from "../../components/links";
 import { Table } from "../../components/Table";
-import { type Filters, listAt, ofTeam, ofWorker, teamName, workerName } from "./filters";
+import { type Address, type Filters, paths } from "../../paths";
+import { listAt, ofTeam, ofWorker, teamName, workerName } from "./filters";
 
 /** Each column, with the list that has its children. */
 const COLUMNS: [title: string, count: keyof Api["CaseloadCounts"], list: Api["ListKind"]][] = [
@@ -16,7 +16,7 @@ const COLUMNS: [title: string, count: keyof Api["CaseloadCounts"], list: Api["Li
 
 interface Row {
   name: string;
-  to: string;
+  to: Address;
   filters: Filters;
   counts: Api["CaseloadCounts"];
   earlier: Api["CaseloadCounts"] | null;
@@ -60,7 +60,7 @@ export function Teams({ teams }: { teams: Api["TeamCounts"][] }): ReactNode {
 
 function team({ team: name, counts, earlier }: Api["TeamCounts"]): Row {
   const filters = ofTeam(name);
-  const to = name === null ? listAt("in_care", filters) : withQuery("/overview", { team: name });
+  const to = name === null ? listAt("in_care", filters) : paths.overview({ team: name });
   return { name: teamName(name), to, filters, counts, earlier };
 }
 

@@ -1,23 +1,24 @@
 import type { ReactElement } from "react";
-import { Link, useSearchParams } from "react-router";
+import { useSearchParams } from "react-router";
 import { api, body } from "../../api/client";
-import { withQuery } from "../../api/files";
 import { useRead } from "../../api/read";
+import { Link } from "../../components/links";
 import { Page } from "../../components/Page";
 import { List } from "../../components/place";
 import { Table } from "../../components/Table";
 import { WayLink } from "../../components/WayLink";
 import { count, day, nameOf } from "../../format";
+import { paths } from "../../paths";
 import { useReports } from "./Reports";
 
 const TITLE = "Reasons for no permanence decision";
 
-/** The children of the report that asks why they have no permanence decision, as they are today. */
+/** Lists the children who have no permanence decision today, so that staff can give the reasons that a report asks for. */
 export function UndecidedReasons(): ReactElement {
   const team = useSearchParams()[0].get("team") ?? undefined;
   const report = useReports().find(({ reasonFact }) => reasonFact);
   return (
-    <Page title={TITLE} caption={team && `Team ${team}`} back={[withQuery("/reports", { team }), "Reports"]}>
+    <Page title={TITLE} caption={team && `Team ${team}`} back={[paths.reports({ team }), "Reports"]}>
       {report?.reasonFact ? (
         <Children report={report.code} fact={report.reasonFact} team={team} />
       ) : (
@@ -52,7 +53,7 @@ function Children({ report, fact, team }: { report: string; fact: string; team?:
         columns={{
           Child: ({ caseId, child }) => (
             <>
-              <Link to={`/children/${caseId}`}>{nameOf(child)}</Link>
+              <Link to={paths.child(caseId)}>{nameOf(child)}</Link>
               <span className="quiet">{child.reference}</span>
             </>
           ),
@@ -60,7 +61,7 @@ function Children({ report, fact, team }: { report: string; fact: string; team?:
           Action: ({ caseId, child, reason }) => (
             <WayLink
               way={{
-                to: `/children/${caseId}/fact`,
+                to: paths.enterFact(caseId),
                 name: reason ? "Change the reason" : "Give the reason",
                 choice: fact,
               }}

@@ -1,22 +1,21 @@
 import type { ReactElement } from "react";
-import { withQuery } from "../../api/files";
+import { type Query, withQuery } from "../../api/query";
 import type { Api } from "../../api/types";
 import { Download } from "../../components/Download";
-import type { Filters } from "./filters";
+import type { Filters } from "../../paths";
 
 const WORKBOOK = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 
 interface Props {
   filters: Filters;
-  /** The list that the workbook has, and its name. */
+  /** The code and the name of the list to download as a workbook. */
   list: [code: Api["ListKind"], name: string];
   matter?: string;
 }
 
-/** What the server prints about the chosen children. */
+/** The links that download the filtered children as a page, a workbook or a table. */
 export function WeeklyFiles({ filters, list: [list, name], matter }: Props): ReactElement {
-  const path = (query: Parameters<typeof withQuery>[1]): string =>
-    withQuery("/overdue-children", { ...filters, ...query });
+  const path = (query: Query): string => withQuery("/overdue-children", { ...filters, ...query });
   return (
     <p className="inline files">
       <Download path={path({ pageOne: true, names: "full" })} name="weekly-page" mediaType="text/html">

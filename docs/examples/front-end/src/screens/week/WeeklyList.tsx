@@ -1,13 +1,14 @@
 import type { ReactElement } from "react";
-import { Link, useSearchParams } from "react-router";
+import { useSearchParams } from "react-router";
 import { api } from "../../api/client";
-import { withQuery } from "../../api/files";
 import { usePages } from "../../api/read";
 import { ChildRows } from "../../components/ChildRows";
 import { DataDay } from "../../components/DataDay";
+import { Link } from "../../components/links";
 import { Page } from "../../components/Page";
 import { List } from "../../components/place";
 import { day, joined, prose } from "../../format";
+import { paths } from "../../paths";
 import { FilterBar } from "./FilterBar";
 import { filtersInWords, listAt, useFigures, useFilters } from "./filters";
 import { WeeklyFiles } from "./WeeklyFiles";
@@ -67,7 +68,7 @@ export function WeeklyList(): ReactElement {
       </nav>
       <div className="spread">
         <h2>{matter ? `${name}: ${rows.items[0]?.reason.title ?? "one kind"}` : name}</h2>
-        <Link to={withQuery("/all-tasks", { show: "agreed", team: filters.team, socialWorker: filters.socialWorker })}>
+        <Link to={paths.allTasks({ show: "agreed", team: filters.team, socialWorker: filters.socialWorker })}>
           See the agreed actions
         </Link>
       </div>

@@ -1,19 +1,10 @@
 // The filters of the weekly screens. They are in the address, under the names that the API has for them.
 import { useSearchParams } from "react-router";
 import { api, body } from "../../api/client";
-import { withQuery } from "../../api/files";
 import { useRead } from "../../api/read";
 import type { Api } from "../../api/types";
 import { joined } from "../../format";
-
-export interface Filters {
-  team?: string[];
-  withoutTeam?: boolean;
-  socialWorker?: string[];
-  withoutWorker?: boolean;
-  stage?: Api["Stage"][];
-  mine?: boolean;
-}
+import { type Address, type Filters, paths } from "../../paths";
 
 export function useFilters(): Filters {
   const [search] = useSearchParams();
@@ -24,15 +15,15 @@ export function useFilters(): Filters {
     withoutTeam: flag("withoutTeam"),
     socialWorker: texts("socialWorker"),
     withoutWorker: flag("withoutWorker"),
-    // The server checks it.
+    // The cast is safe, because the server refuses an unknown stage.
     stage: texts("stage") as Api["Stage"][] | undefined,
     mine: flag("mine"),
   };
 }
 
 /** The address of a list. `matter` narrows it to one kind of reason. */
-export function listAt(list: Api["ListKind"], filters: Filters, matter?: string): string {
-  return withQuery("/weekly-list", { list, ...filters, matter });
+export function listAt(list: Api["ListKind"], filters: Filters, matter?: string): Address {
+  return paths.weeklyList({ list, ...filters, matter });
 }
 
 export function ofTeam(team: string | null): Filters {

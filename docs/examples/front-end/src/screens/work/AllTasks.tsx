@@ -1,13 +1,14 @@
 import type { ReactElement } from "react";
-import { Link, useSearchParams } from "react-router";
+import { useSearchParams } from "react-router";
 import { can } from "../../api/council";
-import { withQuery } from "../../api/files";
+import { Link } from "../../components/links";
 import { Page } from "../../components/Page";
 import { List } from "../../components/place";
 import { TaskRows } from "../../components/TaskRows";
 import { daysBefore } from "../../format";
+import { type Address, type Filters, paths } from "../../paths";
 import { FilterBar } from "../week/FilterBar";
-import { type Filters, useFigures, useFilters } from "../week/filters";
+import { useFigures, useFilters } from "../week/filters";
 import { DroppedTasks } from "./DroppedTasks";
 
 const VIEWS = [
@@ -19,7 +20,7 @@ const VIEWS = [
 
 export function AllTasks(): ReactElement {
   return (
-    <Page title="Actions and tasks" back={["/tasks", "My work"]}>
+    <Page title="Actions and tasks" back={[paths.myWork(), "My work"]}>
       {can("exceptions.read") ? (
         <Filtered />
       ) : (
@@ -38,7 +39,7 @@ function Filtered(): ReactElement {
   const { team, socialWorker } = useFilters();
   const [clause, code] = [search.get("clause") ?? undefined, search.get("code")];
   const { asOf, teams } = useFigures();
-  const addressOf = (filters: Filters, view = show): string => withQuery("/all-tasks", { show: view, ...filters });
+  const addressOf = (filters: Filters, view = show): Address => paths.allTasks({ show: view, ...filters });
   const named = teams.flatMap((one) =>
     one.team === null ? [] : [{ ...one, workers: one.workers.filter((worker) => worker.socialWorker !== null) }],
   );

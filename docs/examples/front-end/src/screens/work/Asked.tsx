@@ -1,15 +1,16 @@
 import type { ReactElement, ReactNode } from "react";
-import { Link } from "react-router";
 import { all, api } from "../../api/client";
 import { label } from "../../api/council";
 import { useRead } from "../../api/read";
 import type { Api } from "../../api/types";
+import { Link } from "../../components/links";
 import { Page } from "../../components/Page";
 import { List } from "../../components/place";
 import { Table } from "../../components/Table";
 import { Tag } from "../../components/Tag";
 import { WayLink } from "../../components/WayLink";
 import { day, nameOf, prose } from "../../format";
+import { paths } from "../../paths";
 import { pageOfChild } from "../../steps";
 import { answerToApologies, apologiesOf } from "./apologies";
 
@@ -21,15 +22,16 @@ export function Asked(): ReactElement {
     all((page) => api.GET("/tasks", { params: { query: { ...page, asked: true, status: STATUSES } } })),
   ).toSorted((one, other) => Date.parse(other.followUp.updatedAt) - Date.parse(one.followUp.updatedAt));
   return (
-    <Page title="What I asked for" back={["/tasks", "My work"]}>
+    <Page title="What I asked for" back={[paths.myWork(), "My work"]}>
       <List name="What I asked for">
         <Table
           rows={tasks}
           empty="You have asked for nothing. To ask about a child, open their page."
           idOf={({ id }) => id}
           columns={{
-            Task: (task) => <WayLink way={{ to: `/follow-ups/${task.id}`, name: prose(task.title) }} />,
-            Child: (task) => task.followUp.caseId && <Link to={pageOfChild(task.followUp)}>{nameOf(task)}</Link>,
+            Task: (task) => <WayLink way={{ to: paths.task(task.id), name: prose(task.title) }} />,
+            Child: (task) =>
+              task.followUp.caseId && <Link to={pageOfChild(task.followUp.caseId, task.followUp)}>{nameOf(task)}</Link>,
             For: ({ followUp }) => followUp.assigneeName ?? label("roles", followUp.responsibleRole),
             Due: ({ followUp }) => day(followUp.dueOn),
             Answer: ({ followUp }) =>

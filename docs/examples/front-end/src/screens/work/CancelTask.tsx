@@ -8,6 +8,7 @@ import { Page } from "../../components/Page";
 import { joined, nameOf, prose } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { longText, object } from "../../forms/schema";
+import { paths } from "../../paths";
 import { apologiesOf } from "./apologies";
 
 const DROPPING = {
@@ -43,7 +44,7 @@ const TAKING_BACK: typeof DROPPING = {
   about: "This takes back your request, so it leaves your colleague's list. You can ask again from the child's page.",
 };
 
-/** What it means for this user to cancel a task. */
+/** The wording of the form. Depending on the task and the user, cancelling means refusing, taking back or dropping it. */
 export function cancellingOf(task: Api["FollowUpView"]): typeof DROPPING {
   if (apologiesOf(task)) return REFUSING;
   if ("aboutBookingId" in task.details) return task.details.askedBy === me.subject ? TAKING_BACK : REFUSING_REQUEST;
@@ -54,14 +55,14 @@ export function CancelTask(): ReactElement {
   const task = useTask();
   const { title, about, question, button, message } = cancellingOf(task.followUp);
   const schema = object<Api["ChangeReason"]>({ reason: longText(question) }, ["reason"]);
-  const back = `/follow-ups/${task.id}`;
+  const back = paths.task(task.id);
 
   async function save(body: Api["ChangeReason"], header: Guards): Promise<Saved> {
     await api.POST("/follow-ups/{followUpId}/cancellation", {
       params: { path: { followUpId: task.id }, header },
       body,
     });
-    return { to: "/tasks", message };
+    return { to: paths.myWork(), message };
   }
 
   return (

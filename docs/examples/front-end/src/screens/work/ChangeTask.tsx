@@ -9,13 +9,14 @@ import { Page } from "../../components/Page";
 import { day, joined, nameOf, prose } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { answersOf, date, longText, object } from "../../forms/schema";
+import { paths } from "../../paths";
 import { useAssigneeField, useCaseStaff } from "./assignees";
 
 export function ChangeTask(): ReactElement {
   const task = useTask();
   const { caseId, code, bookingId, decisionId, dueOn, remindOn } = task.followUp;
-  const to = `/follow-ups/${task.id}`;
-  // Only what a person typed outside a panel can get other words or another date.
+  const to = paths.task(task.id);
+  // The description and the due date can be changed only for an action that a user created outside a panel.
   const isOwn = code === "other_action" && !bookingId && !decisionId;
   const { askedBy } = task.followUp.details as { askedBy?: string };
   const isAskedByOther = !!dueOn && !!askedBy && askedBy !== me.subject;

@@ -1,12 +1,13 @@
 import type { ReactElement } from "react";
-import { Link } from "react-router";
 import { all, api } from "../../api/client";
 import { label } from "../../api/council";
 import { useRead } from "../../api/read";
 import type { Api } from "../../api/types";
+import { Link } from "../../components/links";
 import { Table } from "../../components/Table";
 import { Tag } from "../../components/Tag";
 import { day, nameOf } from "../../format";
+import { paths } from "../../paths";
 
 type Booking = Api["BookingSummary"];
 
@@ -33,11 +34,11 @@ export function ComingBookings({ rows }: { rows: Booking[] }): ReactElement {
         empty="None of your children is booked."
         idOf={({ id }) => id}
         columns={{
-          Request: ({ id, requestType }) => <Link to={`/bookings/${id}`}>{label("request_types", requestType)}</Link>,
-          Child: ({ caseId, child }) => <Link to={`/children/${caseId}`}>{nameOf(child)}</Link>,
+          Request: ({ id, requestType }) => <Link to={paths.booking(id)}>{label("request_types", requestType)}</Link>,
+          Child: ({ caseId, child }) => <Link to={paths.child(caseId)}>{nameOf(child)}</Link>,
           Sitting: ({ sittingId, heldOn, movedFromId }) => (
             <>
-              <Link to={`/sittings/${sittingId}`}>{day(heldOn)}</Link>
+              <Link to={paths.sitting(sittingId)}>{day(heldOn)}</Link>
               {movedFromId && <span className="quiet">Moved here from another sitting</span>}
             </>
           ),

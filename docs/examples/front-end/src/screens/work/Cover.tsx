@@ -10,6 +10,7 @@ import { day } from "../../format";
 import { Choice } from "../../forms/Choice";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { answersOf, date, object, oneOf, tick } from "../../forms/schema";
+import { paths } from "../../paths";
 import { described, sorted } from "./assignees";
 
 type Person = Api["PersonView"];
@@ -48,7 +49,7 @@ export function Cover(): ReactElement {
           "Last day": ({ coveredUntil }) => day(coveredUntil),
           Actions: ({ person }) =>
             own.includes(person) && (
-              <WayLink way={{ to: "/cover", name: "Change or end", choice: person.id }} about={person.name} />
+              <WayLink way={{ to: paths.cover(), name: "Change or end", choice: person.id }} about={person.name} />
             ),
         }}
       />
@@ -60,7 +61,7 @@ function colleague({ coveredBy }: Period, users: Person[]): string {
   return users.find(({ reference }) => reference === coveredBy)?.name ?? coveredBy;
 }
 
-/** A person's covers do not overlap, so the last day tells them apart. */
+/** Lists a person's periods of cover. They do not overlap, so the last day identifies each. */
 function Periods({ person, users }: { person: Person; users: Person[] }): ReactElement {
   if (person.covers.length === 0) return <Details person={person} users={users} />;
   const arranged = person.covers.map((cover): [string, string] => [
@@ -93,7 +94,7 @@ function Details({ person, users, cover }: { person: Person; users: Person[]; co
     const params = { path: { personId: person.id }, header };
     const covers = ends ? others : [...others, complete(answers)];
     const { findings } = await body(api.PATCH("/people/{personId}", { params, body: { covers } }));
-    return { to: "/cover", message: ends ? "The cover has ended." : "The cover is arranged.", warnings: findings };
+    return { to: paths.cover(), message: ends ? "The cover has ended." : "The cover is arranged.", warnings: findings };
   }
 
   return (
@@ -104,7 +105,7 @@ function Details({ person, users, cover }: { person: Person; users: Person[]; co
       etag={person.etag}
       within={`/covers/${others.length}`}
       button="Save the cover"
-      cancel="/tasks"
+      cancel={paths.myWork()}
       save={save}
     />
   );

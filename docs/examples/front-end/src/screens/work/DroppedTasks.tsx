@@ -1,11 +1,12 @@
 import type { ReactElement } from "react";
-import { Link } from "react-router";
 import { all, api } from "../../api/client";
 import { useRead } from "../../api/read";
 import type { Api } from "../../api/types";
+import { Link } from "../../components/links";
 import { Table } from "../../components/Table";
 import { WayLink } from "../../components/WayLink";
 import { joined, nameOf, prose } from "../../format";
+import { paths } from "../../paths";
 import { pageOfChild } from "../../steps";
 import { StaffName } from "./StaffName";
 
@@ -36,18 +37,19 @@ export function DroppedTasks({ filter, clause }: Props): ReactElement {
       columns={{
         Task: (task) => (
           <>
-            <WayLink way={{ to: `/follow-ups/${task.id}`, name: prose(task.title) }} />
+            <WayLink way={{ to: paths.task(task.id), name: prose(task.title) }} />
             {task.followUp.operations.includes("reopenFollowUp") && (
               <span className="quiet">
                 <WayLink
-                  way={{ to: `/follow-ups/${task.id}/reopen`, name: "Reopen" }}
+                  way={{ to: paths.reopenTask(task.id), name: "Reopen" }}
                   about={joined([prose(task.title), nameOf(task)])}
                 />
               </span>
             )}
           </>
         ),
-        Child: (task) => task.followUp.caseId && <Link to={pageOfChild(task.followUp)}>{nameOf(task)}</Link>,
+        Child: (task) =>
+          task.followUp.caseId && <Link to={pageOfChild(task.followUp.caseId, task.followUp)}>{nameOf(task)}</Link>,
         "Dropped by": ({ followUp }) => <StaffName userId={followUp.details.cancelledBy ?? ""} />,
         Reason: ({ followUp }) => <span className="typed">{followUp.details.cancelledBecause}</span>,
       }}

@@ -1,5 +1,4 @@
 import type { ReactElement } from "react";
-import { Link } from "react-router";
 import { api, body } from "../../api/client";
 import { can, me, panelName } from "../../api/council";
 import { usePages, useRead } from "../../api/read";
@@ -7,17 +6,19 @@ import type { Api } from "../../api/types";
 import { ChildRows } from "../../components/ChildRows";
 import { DataDay } from "../../components/DataDay";
 import { Folded } from "../../components/Folded";
+import { Link } from "../../components/links";
 import { Page } from "../../components/Page";
 import { List } from "../../components/place";
 import { SittingRows } from "../../components/SittingRows";
 import { More } from "../../components/Table";
 import { TaskRows, useTasks } from "../../components/TaskRows";
 import { count, day, daysBefore, nameOf } from "../../format";
+import { paths } from "../../paths";
 import { listAt } from "../week/filters";
 import { answerToApologies, AGREE_APOLOGIES } from "./apologies";
 import { ComingBookings, isCalledOff, useComingBookings } from "./ComingBookings";
 
-/** The sections of my children's steps, in the order of the list `to_do`. */
+/** The sections into which the user's children are sorted, in the order of the API's list `to_do`. */
 const SECTIONS: [list: Api["ListKind"], title: string][] = [
   ["overdue", "Overdue"],
   ["due_soon", "Due soon"],
@@ -30,7 +31,7 @@ const hasChildren = me.roles.some((role) =>
   ["social_worker", "team_manager", "independent_reviewing_officer"].includes(role),
 );
 
-/** A social worker goes to a sitting only with a child. */
+/** A user who is only a social worker attends a sitting only for their own child. */
 const isOnlyWorker = me.roles.every((role) => role === "social_worker");
 
 export function MyWork(): ReactElement {
@@ -45,8 +46,8 @@ export function MyWork(): ReactElement {
         <List name="My work">{can("exceptions.read") ? <WithChildren /> : <WithoutChildren />}</List>
       ) : can("reports.read") ? (
         <p>
-          Your role has no tasks. You can read <Link to="/reports">the reports</Link> and{" "}
-          <Link to="/trend">the trend</Link>.
+          Your role has no tasks. You can read <Link to={paths.reports()}>the reports</Link> and{" "}
+          <Link to={paths.trend()}>the trend</Link>.
         </p>
       ) : (
         <p>These pages have no work for your role. If you need to see children or panels, ask your IT service.</p>
@@ -55,7 +56,7 @@ export function MyWork(): ReactElement {
   );
 }
 
-/** The most urgent work is at the top. */
+/** "My work" for a user who has children of their own. The most urgent work is at the top. */
 function WithChildren(): ReactElement {
   const tasks = useTasks({ mine: true });
   const hasLateTask = tasks.items.some(({ followUp }) => followUp.status === "overdue");
@@ -82,14 +83,14 @@ function WithChildren(): ReactElement {
       {isOnlyWorker ? <CalledOff /> : <TodaysSittings today={asOf} />}
       {!!tasksDropped && (
         <p className="govuk-inset-text">
-          <Link to="/all-tasks?show=dropped">
+          <Link to={paths.allTasks({ show: "dropped" })}>
             Colleagues have dropped {count(tasksDropped, "task")} about your children in the last two weeks
           </Link>
         </p>
       )}
       {!!requestsWithNews && (
         <p className="govuk-inset-text">
-          <Link to="/asked">
+          <Link to={paths.askedFor()}>
             {requestsWithNews} of your requests {requestsWithNews === 1 ? "has" : "have"} news from the last two weeks
           </Link>
         </p>
@@ -141,7 +142,7 @@ function TodaysSittings({ today }: { today: string }): ReactElement[] {
     .filter(({ heldOn }) => heldOn === today && can("panel.record"))
     .map(({ id, panel }) => (
       <p className="govuk-inset-text" key={id}>
-        <Link to={`/sittings/${id}`}>Today's sitting: {panelName(panel)}</Link>
+        <Link to={paths.sitting(id)}>Today's sitting: {panelName(panel)}</Link>
       </p>
     ));
 }
@@ -155,7 +156,7 @@ function CalledOff(): ReactElement[] {
     .filter(isCalledOff)
     .map(({ id, child, heldOn }) => (
       <p className="govuk-inset-text" key={id}>
-        <Link to={`/bookings/${id}`}>
+        <Link to={paths.booking(id)}>
           The sitting of {day(heldOn)} is cancelled, and {nameOf(child)} needs another
         </Link>
       </p>
@@ -166,7 +167,7 @@ function OwnBookings(): ReactElement {
   return <ComingBookings rows={useComingBookings()} />;
 }
 
-/** A link to a part of the page would read the screen again. */
+/** Scrolls to a section. A link with a fragment would count as a new visit, and read the screen's data again. */
 function goTo(id: string): void {
   document.getElementById(id)?.focus({ preventScroll: true });
   document.getElementById(id)?.scrollIntoView();
@@ -191,16 +192,16 @@ function WithoutChildren(): ReactElement {
 /** The administrator's answers about sittings that are still to come. */
 function AnsweredApologies({ sittings }: { sittings: Api["SittingView"][] }): ReactElement[] {
   const { items } = useTasks({ asked: true, code: [AGREE_APOLOGIES], status: ["completed", "cancelled"] });
-  return items
-    .filter(({ followUp }) => sittings.some(({ id }) => id === followUp.sittingId))
-    .map(({ id, followUp }) => (
+  return items.flatMap(({ id, followUp }) => {
+    const sitting = sittings.find((one) => one.id === followUp.sittingId);
+    if (!sitting) return [];
+    return (
       <p className="govuk-inset-text" key={id}>
-        <Link to={`/sittings/${followUp.sittingId}`}>
-          Your apologies for {day(sittings.find((one) => one.id === followUp.sittingId)?.heldOn)}
-        </Link>
+        <Link to={paths.sitting(sitting.id)}>Your apologies for {day(sitting.heldOn)}</Link>
         <span className="quiet typed">{answerToApologies(followUp)}</span>
       </p>
-    ));
+    );
+  });
 }
 
 function Tasks(): ReactElement {
@@ -209,8 +210,8 @@ function Tasks(): ReactElement {
       <h2>My tasks</h2>
       <TaskRows filter={{ mine: true }} empty="You have no tasks." />
       <p className="inline">
-        <Link to="/all-tasks">See my colleagues' tasks too</Link>
-        <Link to="/asked">See what I asked for, and the answers</Link>
+        <Link to={paths.allTasks()}>See my colleagues' tasks too</Link>
+        <Link to={paths.askedFor()}>See what I asked for, and the answers</Link>
       </p>
     </section>
   );

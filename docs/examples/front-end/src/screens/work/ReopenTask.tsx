@@ -7,12 +7,13 @@ import { Page } from "../../components/Page";
 import { joined, nameOf, prose } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { longText, object } from "../../forms/schema";
+import { paths } from "../../paths";
 
 const SCHEMA = object<Api["ChangeReason"]>({ reason: longText("Why does the task still need doing?") }, ["reason"]);
 
 export function ReopenTask(): ReactElement {
   const task = useTask();
-  const to = `/follow-ups/${task.id}`;
+  const to = paths.task(task.id);
 
   async function save(body: Api["ChangeReason"], header: Guards): Promise<Saved> {
     await api.POST("/follow-ups/{followUpId}/reopening", { params: { path: { followUpId: task.id }, header }, body });

@@ -1,5 +1,4 @@
 import type { ReactElement } from "react";
-import { Link } from "react-router";
 import { api, body } from "../../api/client";
 import { can, label } from "../../api/council";
 import { useRead, useTask } from "../../api/read";
@@ -7,6 +6,7 @@ import { nullOn } from "../../api/refusal";
 import type { Api } from "../../api/types";
 import { Button } from "../../components/Button";
 import { Download } from "../../components/Download";
+import { Link } from "../../components/links";
 import { Offered } from "../../components/Offered";
 import { Page } from "../../components/Page";
 import { type LinkState, useOrigin } from "../../components/place";
@@ -15,6 +15,7 @@ import { Tag } from "../../components/Tag";
 import { WayLink } from "../../components/WayLink";
 import { day, joined, listOf, nameOf, prose } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
+import { paths } from "../../paths";
 import { CHECK_BOOKING, hasScreen, isOpen, pageOfChild, postOf, wayOfTask } from "../../steps";
 import { paperName, ToApprove } from "../bookings/Papers";
 import { documentName, DownloadToFile, whoseFile } from "../filing/documents";
@@ -44,21 +45,26 @@ export function Task(): ReactElement {
   const lacked = operations.includes("draftLetter") ? lackedBy(task) : [];
   const isUnwritten = lacked.length > 0;
   return (
-    <Page title="Task" heading={prose(task.title)} caption={nameOf(task) || undefined} back={["/tasks", "My work"]}>
+    <Page
+      title="Task"
+      heading={prose(task.title)}
+      caption={nameOf(task) || undefined}
+      back={[paths.myWork(), "My work"]}
+    >
       <Summary
         rows={[
           ["What to do", description && description !== task.title && prose(description)],
-          ["Child", caseId && <Link to={pageOfChild(task.followUp)}>{nameOf(task)}</Link>],
+          ["Child", caseId && <Link to={pageOfChild(caseId, task.followUp)}>{nameOf(task)}</Link>],
           [
             "Panel",
             (bookingId || sittingId) && (
               <span className="inline">
-                {bookingId && <Link to={`/bookings/${bookingId}`}>Booking</Link>}
-                {sittingId && <Link to={`/sittings/${sittingId}`}>Sitting</Link>}
+                {bookingId && <Link to={paths.booking(bookingId)}>Booking</Link>}
+                {sittingId && <Link to={paths.sitting(sittingId)}>Sitting</Link>}
               </span>
             ),
           ],
-          ["About", aboutBookingId && <Link to={`/bookings/${aboutBookingId}`}>The booking</Link>],
+          ["About", aboutBookingId && <Link to={paths.booking(aboutBookingId)}>The booking</Link>],
           ["Document", filing && documentName({ ...task, filing })],
           ["Whose file", filing && whoseFile(filing)],
           [
@@ -83,7 +89,7 @@ export function Task(): ReactElement {
               <span className="inline">
                 {day(facts.remindOn)}
                 {canChange && (
-                  <Link to="change" state={{ from: origin } satisfies LinkState}>
+                  <Link to={paths.changeTask(task.id)} state={{ from: origin } satisfies LinkState}>
                     {facts.remindOn ? "Change the reminder" : "Set a reminder"}
                   </Link>
                 )}
@@ -103,35 +109,41 @@ export function Task(): ReactElement {
         ]}
       />
       <div className="govuk-button-group">
-        <Button to={`/sittings/${sittingId}/minutes`} when={sittingId !== null && MINUTES_TASKS.includes(facts.code)}>
-          Open the minutes
-        </Button>
-        <Button
-          to={`/sittings/${sittingId}/minutes/return`}
-          when={isToDo && facts.code === "approve_minutes" && can("panel.decide")}
-        >
-          Send the draft back
-        </Button>
-        <Button to={`/sittings/${sittingId}/filing`} when={sittingId !== null && filing !== null}>
-          See all that the sitting has to file
-        </Button>
-        <Button to="/access/restricted" when={RESTRICTION_TASKS.includes(facts.code) && can("access.manage")}>
+        {sittingId && (
+          <>
+            <Button to={paths.minutes(sittingId)} when={MINUTES_TASKS.includes(facts.code)}>
+              Open the minutes
+            </Button>
+            <Button
+              to={paths.sendMinutesBack(sittingId)}
+              when={isToDo && facts.code === "approve_minutes" && can("panel.decide")}
+            >
+              Send the draft back
+            </Button>
+            <Button to={paths.fileSitting(sittingId)} when={filing !== null}>
+              See all that the sitting has to file
+            </Button>
+          </>
+        )}
+        <Button to={paths.restrictedCases()} when={RESTRICTION_TASKS.includes(facts.code) && can("access.manage")}>
           See the restricted cases
         </Button>
-        <Button to={`/bookings/${bookingId}/take-off`} when={isToDo && facts.code === CHECK_BOOKING} isMain>
-          Withdraw the booking
-        </Button>
+        {bookingId && (
+          <Button to={paths.takeOff(bookingId)} when={isToDo && facts.code === CHECK_BOOKING} isMain>
+            Withdraw the booking
+          </Button>
+        )}
         {isToDo && aboutBookingId && <BookingButtons task={task} bookingId={aboutBookingId} />}
-        <Button to="letter" when={operations.includes("draftLetter")} isMain={isUnwritten}>
+        <Button to={paths.writeLetter(task.id)} when={operations.includes("draftLetter")} isMain={isUnwritten}>
           Write the letter
         </Button>
-        <Button to="change" from={origin} when={canChange}>
+        <Button to={paths.changeTask(task.id)} from={origin} when={canChange}>
           Hand over or change the task
         </Button>
-        <Button to="cancel" from={origin} when={operations.includes("cancelFollowUp")}>
+        <Button to={paths.cancelTask(task.id)} from={origin} when={operations.includes("cancelFollowUp")}>
           {cancellingOf(task.followUp).offer}
         </Button>
-        <Button to="reopen" from={origin} when={operations.includes("reopenFollowUp")}>
+        <Button to={paths.reopenTask(task.id)} from={origin} when={operations.includes("reopenFollowUp")}>
           Reopen this task
         </Button>
       </div>
@@ -171,19 +183,19 @@ function Holders({ caseId, post }: { caseId: string; post: string | null }): str
   return joined([label("roles", post), listOf(names)], ": ");
 }
 
-/** Each form leads back to the task, so that the request is answered too. */
+/** The buttons for a request about a booking. Each form leads back to this task, so that the user also answers the request. */
 function BookingButtons({ task, bookingId }: { task: Api["TaskView"]; bookingId: string }): ReactElement {
   const params = { path: { bookingId } };
   const view = useRead("booking", () =>
     body(api.GET("/bookings/{bookingId}", { params })).catch(nullOn(403)).catch(nullOn(404)),
   );
-  const [offered, from] = [view?.booking.operations ?? [], `/follow-ups/${task.id}`];
+  const [offered, from] = [view?.booking.operations ?? [], paths.task(task.id)];
   return (
     <>
-      <Button to={`/bookings/${bookingId}/put-back`} from={from} when={offered.includes("overridePaperworkRemoval")}>
+      <Button to={paths.putBack(bookingId)} from={from} when={offered.includes("overridePaperworkRemoval")}>
         Agree, and put it back on the agenda
       </Button>
-      <Button to={`/bookings/${bookingId}/move`} from={from} when={offered.includes("moveBooking")}>
+      <Button to={paths.moveBooking(bookingId)} from={from} when={offered.includes("moveBooking")}>
         Move to another sitting
       </Button>
     </>
@@ -194,17 +206,17 @@ function PapersOf({ task, bookingId }: { task: Api["TaskView"]; bookingId: strin
   const params = { path: { bookingId } };
   const { papers } = useRead("booking", () => body(api.GET("/bookings/{bookingId}", { params })));
   const { documents = [] } = task.followUp.details as { documents?: string[] };
-  return <ToApprove papers={papers} documents={documents} />;
+  return <ToApprove bookingId={bookingId} papers={papers} documents={documents} />;
 }
 
-/** The reports that a duty's own clauses ask for. */
+/** For a task that is about no child, such as a monthly report: the reports that its clauses require. */
 function Figures({ task }: { task: Api["TaskView"] }): ReactElement {
   const reports = useReports().filter(({ clauses }) => clauses.some(({ id }) => task.followUp.clauses.includes(id)));
   return (
     <>
       {reports.length > 0 && <ReportRows reports={reports} />}
       <p>
-        <Link to="/reports">See all reports, also for another period</Link>
+        <Link to={paths.reports()}>See all reports, also for another period</Link>
       </p>
     </>
   );
@@ -269,9 +281,9 @@ function Completion({ task }: { task: Api["TaskView"] }): ReactElement {
   async function save(answers: Api["TaskCompletion"], header: Guards): Promise<Saved> {
     const params = { path: { followUpId: task.id }, header };
     const { completedOn } = await body(api.POST("/follow-ups/{followUpId}/completion", { params, body: answers }));
-    if (completedOn) return { to: "/tasks", message };
+    if (completedOn) return { to: paths.myWork(), message };
     return {
-      to: `/follow-ups/${task.id}`,
+      to: paths.task(task.id),
       message: "Saved. The task stays open until everyone who must have it has been sent it.",
     };
   }
@@ -284,7 +296,7 @@ function Completion({ task }: { task: Api["TaskView"] }): ReactElement {
         uiSchema={{ "ui:options": { folded } }}
         etag={task.etag}
         button={button}
-        cancel="/tasks"
+        cancel={paths.myWork()}
         save={save}
       />
     </Offered>

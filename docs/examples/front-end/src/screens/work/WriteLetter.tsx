@@ -7,11 +7,12 @@ import { Page } from "../../components/Page";
 import { nameOf } from "../../format";
 import { Form, type Guards, type Saved } from "../../forms/Form";
 import { fieldsOf, names, object } from "../../forms/schema";
+import { paths } from "../../paths";
 import { ADDRESSEES, lackedBy, NO_ADDRESSEE, readTask } from "./letters";
 
 export function WriteLetter(): ReactElement {
   const task = useTask();
-  const to = `/follow-ups/${task.id}`;
+  const to = paths.task(task.id);
   const { text = false, facts: stated } = fieldsOf(task.schema);
   const lacksAddressee = lackedBy(task).includes(ADDRESSEES);
   const addressees = lacksAddressee && { [ADDRESSEES]: names("Who is the letter to?") };

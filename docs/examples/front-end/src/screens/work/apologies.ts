@@ -20,7 +20,7 @@ export function statusOfApologies(task: Api["FollowUpView"]): string {
   return task.status === "cancelled" ? "Refused" : "Not answered yet";
 }
 
-/** The status with the administrator's words. */
+/** The status of a member's apologies, followed by the administrator's note or reason. */
 export function answerToApologies(task: Api["FollowUpView"]): string {
   const { cancelledBecause, reopenedBecause } = task.details as Record<string, string | undefined>;
   const words = task.completedOn ? task.note : (cancelledBecause ?? reopenedBecause);

@@ -1,4 +1,4 @@
-// The question of who does a task.
+// The form field that asks who is to do a task.
 import { all, api } from "../../api/client";
 import { label } from "../../api/council";
 import { usePeople, useRead } from "../../api/read";

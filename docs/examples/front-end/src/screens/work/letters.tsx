@@ -1,13 +1,15 @@
-// What the task of a letter lacks, and the letter that a correction has changed.
+// Parts of a task's page that are about a letter: the facts that it lacks, and a sent letter whose decision was
+// corrected.
 import type { ReactElement } from "react";
-import { Link } from "react-router";
 import { api, body } from "../../api/client";
 import { useRead } from "../../api/read";
 import type { Api } from "../../api/types";
 import { Button } from "../../components/Button";
 import { Download } from "../../components/Download";
+import { Link } from "../../components/links";
 import { day, prose } from "../../format";
 import { fieldsOf } from "../../forms/schema";
+import { paths } from "../../paths";
 
 export const ADDRESSEES = "addresseeNames";
 export const NO_ADDRESSEE = "This letter has no addressee.";
@@ -24,7 +26,7 @@ export function readTask(followUpId: string): Promise<Api["TaskView"]> {
 
 export function SentLetter({ letterId }: { letterId: string }): ReactElement {
   const { title, followUp } = useRead(letterId, () => readTask(letterId));
-  const to = `/follow-ups/${letterId}`;
+  const to = paths.task(letterId);
   return (
     <section>
       <h2>The letter</h2>
@@ -41,7 +43,7 @@ export function SentLetter({ letterId }: { letterId: string }): ReactElement {
           </Download>
         </p>
       )}
-      <Button to={`${to}/reopen`} when={followUp.operations.includes("reopenFollowUp")} isMain>
+      <Button to={paths.reopenTask(letterId)} when={followUp.operations.includes("reopenFollowUp")} isMain>
         Send the letter again
       </Button>
     </section>
