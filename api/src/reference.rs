@@ -9,7 +9,7 @@ macro_rules! guides {
     ($($name:literal),*) => {
         &[
             $(($name, include_str!(concat!("../../docs/", $name, ".md"))),)*
-            // It has the steps of older upgrades.
+            // The page on upgrading links to the steps in the changelog.
             ("CHANGELOG", include_str!("../../CHANGELOG.md")),
         ]
     };
@@ -66,6 +66,7 @@ pub const REFERENCE: Reference = Reference {
         "performance",
         "commands",
         "codes",
+        "sources",
         "life-cycles",
         "rulebook-reference",
         "long-form",
