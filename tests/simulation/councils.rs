@@ -24,7 +24,7 @@ pub struct Panel {
     /// Another of those panels.
     pub other: Option<&'static str>,
     pub request: &'static str,
-    /// For the request, and against it.
+    /// The outcome that grants the request, and the outcome that refuses it.
     pub outcomes: [&'static str; 2],
     /// A quorum, the chair first.
     pub members: &'static [&'static str],
@@ -43,7 +43,7 @@ pub struct Maker {
     pub name: &'static str,
     pub post: &'static str,
     pub label: &'static str,
-    /// For the request, and against it.
+    /// The outcome that grants the request, and the outcome that refuses it.
     pub outcomes: [&'static str; 2],
 }
 
@@ -163,7 +163,7 @@ impl Council {
             .ok_or(format!("choose one of {}", codes.join(", ")))
     }
 
-    /// Its compiled plugin, or its rulebook.
+    /// The council's compiled plugin, or its rulebook.
     pub fn rules(&self) -> Councils {
         static LAW: LazyLock<Councils> = LazyLock::new(|| compiled("law", LAW_ALONE));
         let all = match self.code {

@@ -32,6 +32,7 @@ pub enum Symptom {
     PanelPassedOver,
     RecordsDisagree,
     CorrectionUndoes,
+    StaleCache,
     /// A 5xx, or the refusal of a request that has to work. The run ends, because the model no longer describes the server.
     Failed,
 }
@@ -58,6 +59,7 @@ impl Symptom {
             Self::HoldIgnored | Self::NotRestored | Self::AuditBroken | Self::Failed => 7,
             Self::BlamedForNoCopy | Self::DueBeforeCause | Self::PanelPassedOver => 8,
             Self::RecordsDisagree | Self::CorrectionUndoes => 9,
+            Self::StaleCache => 10,
         }
     }
 

@@ -20,7 +20,7 @@ use clap::Parser;
 
 use crate::councils::{COUNCILS, Council, TUTORIAL};
 use crate::model::generate;
-use crate::model::step::{Step, parse};
+use crate::model::step::{ScenarioStep, parse};
 use crate::model::world::World;
 use crate::run::{Checks, Simulation};
 
@@ -44,7 +44,7 @@ struct Options {
     postgres: bool,
     /// Plays these steps, such as 'Life(A, Enters); Wait(40)'.
     #[arg(long, value_parser = fitting, conflicts_with_all = ["seconds", "seed", "length"])]
-    steps: Option<Box<[Step]>>,
+    steps: Option<Box<[ScenarioStep]>>,
     /// Goes on after a fault, and does not shorten its steps.
     #[arg(long)]
     keep_going: bool,
@@ -84,7 +84,7 @@ impl Options {
     }
 
     /// Plays steps and prints the result. Returns whether they have passed.
-    fn play(&self, name: &str, council: &'static Council, steps: &[Step]) -> bool {
+    fn play(&self, name: &str, council: &'static Council, steps: &[ScenarioStep]) -> bool {
         let simulation =
             Simulation { council, on_postgres: self.postgres, keeps_going: self.keep_going };
         if let Some(folder) = &self.trace {
@@ -117,7 +117,7 @@ fn main() -> ExitCode {
     if has_passed { ExitCode::SUCCESS } else { ExitCode::FAILURE }
 }
 
-fn replay(options: &Options, steps: &[Step]) -> bool {
+fn replay(options: &Options, steps: &[ScenarioStep]) -> bool {
     let mut has_passed = true;
     for council in options.council.map_or(COUNCILS, std::slice::from_ref) {
         has_passed &= options.play("given steps", council, steps);
@@ -145,7 +145,7 @@ fn explore(options: &Options) -> bool {
     has_passed
 }
 
-fn fitting(text: &str) -> Result<Box<[Step]>, String> {
+fn fitting(text: &str) -> Result<Box<[ScenarioStep]>, String> {
     let (steps, mut world) = (parse(text)?, World::new());
     match steps.iter().position(|step| !world.apply(*step)) {
         Some(place) => Err(format!(

@@ -9,17 +9,17 @@ use crate::fault::{Fault, Outcome};
 use crate::invariants::copies::Copies;
 use crate::invariants::{self, check_responses};
 use crate::model::generate;
-use crate::model::step::{Step, print};
+use crate::model::step::{ScenarioStep, print};
 
 #[derive(Clone)]
 pub struct Simulation {
     pub council: &'static Council,
     pub on_postgres: bool,
-    /// Whether it goes on after a fault.
+    /// Whether the run goes on after a fault.
     pub keeps_going: bool,
 }
 
-/// When the invariants are checked. That on decisions always is, because a later step can hide its faults.
+/// When the invariants are checked. The invariant on decisions is checked after every step, because a later step can hide its faults.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Checks {
     EveryStep,
@@ -27,7 +27,7 @@ pub enum Checks {
 }
 
 #[derive(Default)]
-pub struct Played {
+pub struct RunResult {
     /// The number of steps that were begun.
     pub steps: usize,
     /// The number of decisions, recommendations and corrections that the server accepted.
@@ -36,17 +36,18 @@ pub struct Played {
     pub faults: Vec<(usize, Fault)>,
 }
 
-impl Played {
+impl RunResult {
     fn find(&self, like: &Fault) -> Option<&Fault> {
         self.faults.iter().map(|(_, fault)| fault).find(|fault| fault.is_like(like))
     }
 }
 
 impl Simulation {
-    pub fn play(&self, steps: &[Step], checks: Checks) -> Played {
+    pub fn play(&self, steps: &[ScenarioStep], checks: Checks) -> RunResult {
         self.with_driver(async |mut driver| {
             let mut copies = Copies::start(self.council).await.expect("the second server starts");
-            let mut played = Played::default();
+            driver.fills_caches = checks == Checks::EveryStep;
+            let mut played = RunResult::default();
             for step in steps {
                 played.steps += 1;
                 let ended =
@@ -67,7 +68,7 @@ impl Simulation {
         })
     }
 
-    pub fn trace(&self, steps: &[Step]) -> String {
+    pub fn trace(&self, steps: &[ScenarioStep]) -> String {
         self.with_driver(async |mut driver| crate::trace::of(&mut driver, steps).await)
     }
 
@@ -83,11 +84,12 @@ impl Simulation {
     }
 
     /// Leaves out every step that the first fault does not need, and describes the failure.
-    pub fn shorten(&self, steps: &[Step], played: &Played) -> String {
+    pub fn shorten(&self, steps: &[ScenarioStep], played: &RunResult) -> String {
         let (length, first) = &played.faults[0];
         let mut fault = first.clone();
         let steps = steps[..*length].to_vec();
-        let again = |steps: &[Step], checks: Checks| self.play(steps, checks).find(first).cloned();
+        let again =
+            |steps: &[ScenarioStep], checks: Checks| self.play(steps, checks).find(first).cloned();
         // Checks take most of the time, but a fault of a cache needs their reads.
         let checks =
             again(&steps, Checks::AtTheEnd).map_or(Checks::EveryStep, |_| Checks::AtTheEnd);
@@ -98,7 +100,7 @@ impl Simulation {
     }
 
     /// The command that plays these steps.
-    pub fn command(&self, steps: &[Step]) -> String {
+    pub fn command(&self, steps: &[ScenarioStep]) -> String {
         let database = if self.on_postgres { " --postgres" } else { "" };
         format!(
             "./test --simulate --council {}{database} --steps '{}'",
@@ -111,11 +113,11 @@ impl Simulation {
 async fn take(
     driver: &mut Driver,
     copies: &mut Copies,
-    step: Step,
+    step: ScenarioStep,
     checks: Checks,
     is_last: bool,
 ) -> Outcome {
-    use Step::{Dispose, Reallocate, Redact, Restore, Restrict, UndoMerge};
+    use ScenarioStep::{Dispose, Reallocate, Redact, Restore, Restrict, UndoMerge};
     driver.take(step).await?;
     check_responses(driver, true);
     let faults = invariants::decisions::agree(driver).await?;
@@ -129,7 +131,7 @@ async fn take(
                 | Redact(_)
                 | Dispose(_)
                 | Restore
-                | Step::Life(_, Turn::AdoptionOrder)
+                | ScenarioStep::Life(_, Turn::AdoptionOrder)
         );
         invariants::check(driver, copies, is_last || hides_more).await?;
     }

@@ -10,10 +10,10 @@ use crate::driver::Driver;
 use crate::driver::server::text;
 use crate::fault::Outcome;
 use crate::model::staff::Person::{self, Administrator, Chair, Clerk, Head, Officer};
-use crate::model::step::{Step, print};
+use crate::model::step::{ScenarioStep, print};
 
 /// Plays the steps without checking the invariants. A step that fails ends the text.
-pub async fn of(driver: &mut Driver, steps: &[Step]) -> String {
+pub async fn of(driver: &mut Driver, steps: &[ScenarioStep]) -> String {
     let mut trace = String::new();
     for (number, step) in (1..).zip(steps) {
         let lines = async {

@@ -12,12 +12,12 @@ use crate::model::step::Child;
 pub(super) const LOG: &str = "PERMANENCE__DATABASE__CHECKPOINTS";
 
 pub(super) struct Backup {
-    copy: Saved,
+    copy: BackupCopy,
     records: Records,
     snapshot: Snapshot,
 }
 
-enum Saved {
+enum BackupCopy {
     Folder(String),
     Database(TestDatabase),
 }
@@ -30,23 +30,23 @@ impl Driver {
         Ok(())
     }
 
-    async fn save(&mut self) -> Outcome<Saved> {
+    async fn save(&mut self) -> Outcome<BackupCopy> {
         let database = self.server.app.database().clone();
         if database.is_postgres() {
             self.server.app.stop();
             let copy = database.copy();
             self.restart(database).await;
-            return Ok(Saved::Database(copy));
+            return Ok(BackupCopy::Database(copy));
         }
         let name = format!("backup-{}", self.folder.path().read_dir().expect("a folder").count());
         self.command(&database, &["backup", &name])?;
-        Ok(Saved::Folder(name))
+        Ok(BackupCopy::Folder(name))
     }
 
-    fn put_back(&self, copy: Saved) -> Outcome<TestDatabase> {
+    fn put_back(&self, copy: BackupCopy) -> Outcome<TestDatabase> {
         let (database, argument) = match copy {
-            Saved::Folder(name) => (TestDatabase::empty_sqlite(), name),
-            Saved::Database(database) => (database, "--record-only".to_owned()),
+            BackupCopy::Folder(name) => (TestDatabase::empty_sqlite(), name),
+            BackupCopy::Database(database) => (database, "--record-only".to_owned()),
         };
         self.command(&database, &["restore", &argument]).map(|_| database)
     }

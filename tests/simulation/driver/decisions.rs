@@ -4,12 +4,12 @@ use chrono::Days;
 use serde_json::{Value, json};
 
 use super::Driver;
-use super::offers::cites_a_clause;
+use super::offers::{BookingCall, cites_a_clause};
 use super::server::{items, problem, text};
 use crate::councils::Panel;
 use crate::fault::{Outcome, Symptom};
-use crate::invariants::corrections::Before;
-use crate::model::decisions::{Kind, Made, WHY_URGENT};
+use crate::invariants::corrections::TasksBeforeCorrection;
+use crate::model::decisions::{DecisionVersion, Kind, WHY_URGENT};
 use crate::model::life::invented_carers;
 use crate::model::staff::Person::{Chair, Clerk, Head};
 use crate::model::step::{Child, Slip, Verdict};
@@ -48,9 +48,9 @@ impl Driver {
     }
 
     /// For B, the clerk does the typing.
-    async fn answer(&mut self, advice: &Made, verdict: Verdict) -> Outcome {
+    async fn answer(&mut self, advice: &DecisionVersion, verdict: Verdict) -> Outcome {
         let child = advice.child;
-        let made = Made {
+        let made = DecisionVersion {
             booking: advice.booking.clone(),
             carers: advice.carers.clone(),
             recorder: if child == Child::B { Clerk } else { Head },
@@ -65,7 +65,7 @@ impl Driver {
         if self.records.ledger.unratified(child, panel).is_some() {
             return Ok(());
         }
-        let made = Made {
+        let made = DecisionVersion {
             carers: if panel.is_match() { self.present_carers(child) } else { Vec::new() },
             recorder: if maker.post == Head.post() { Head } else { Clerk },
             ..self.made_today(child, panel, Kind::Urgent, Verdict::For)
@@ -80,7 +80,7 @@ impl Driver {
         }
         let answer = self.server.post(made.recorder, "/urgent-decisions", body).send().await?;
         let id = text(&answer["id"]);
-        self.records.ledger.add(Made { id: id.to_owned(), ..made });
+        self.records.ledger.add(DecisionVersion { id: id.to_owned(), ..made });
         let path = format!("/tasks?decisionId={id}&code=ratify_urgent_decision");
         let tasks = self.server.list(Clerk, &path).await?;
         let offered: Vec<&Value> = tasks.iter().map(|it| &it["offeredSitting"]["heldOn"]).collect();
@@ -117,7 +117,7 @@ impl Driver {
             Chair if !has_chair_gone => Chair,
             _ => Head,
         };
-        let before = Before::read(self, &old).await?;
+        let before = TasksBeforeCorrection::read(self, &old).await?;
         let is_sent_unnamed = old.carers.is_empty() && !before.sent_letters(&old).is_empty();
         new.was_sent_unnamed =
             new.has_outcome_of(&old) && (old.was_sent_unnamed || is_sent_unnamed);
@@ -148,20 +148,26 @@ impl Driver {
         Ok(())
     }
 
-    async fn record(&mut self, made: Made, name: &'static str, end: &'static str) -> Outcome {
+    async fn record(
+        &mut self,
+        made: DecisionVersion,
+        name: &'static str,
+        end: &'static str,
+    ) -> Outcome {
         let path = format!("/bookings/{}", made.booking.as_deref().expect("a booking"));
-        let answer =
-            self.call(made.child, &path, (made.recorder, name, end, body_of(&made))).await?;
+        let (person, body) = (made.recorder, body_of(&made));
+        let call = BookingCall { person, operation: name, path_end: end, body };
+        let answer = self.call(made.child, &path, call).await?;
         if let Some(id) = answer["id"].as_str() {
-            self.records.ledger.add(Made { id: id.to_owned(), ..made });
+            self.records.ledger.add(DecisionVersion { id: id.to_owned(), ..made });
         }
         Ok(())
     }
 
     /// What the panel says about the child's booking on the next sitting.
-    fn of_panel(&self, child: Child, kind: Kind, verdict: Verdict) -> Option<Made> {
+    fn of_panel(&self, child: Child, kind: Kind, verdict: Verdict) -> Option<DecisionVersion> {
         let request = self.request_of(child)?;
-        Some(Made {
+        Some(DecisionVersion {
             booking: Some(request.id.clone()),
             carers: request.carers.clone(),
             actions: ["Visit the aunt.", "Ask the school."].map(str::to_owned).into(),
@@ -175,8 +181,8 @@ impl Driver {
         panel: &'static Panel,
         kind: Kind,
         verdict: Verdict,
-    ) -> Made {
-        Made {
+    ) -> DecisionVersion {
+        DecisionVersion {
             id: String::new(),
             child,
             booking: None,
@@ -196,8 +202,8 @@ impl Driver {
     }
 }
 
-/// It has no day, post or carers, because the server has to know them.
-fn body_of(made: &Made) -> Value {
+/// The body of a decision. It has no day, post or carers, because the server has to know them.
+fn body_of(made: &DecisionVersion) -> Value {
     let mut body =
         json!({ "outcome": made.outcome(), "rationale": made.reasons, "timescale": "A month" });
     if !made.actions.is_empty() {

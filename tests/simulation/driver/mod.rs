@@ -26,10 +26,10 @@ use self::server::{Server, new_clock};
 use crate::councils::{Council, Panel};
 use crate::fault::{Fault, Outcome, Symptom};
 use crate::invariants::undo::Snapshot;
-use crate::invariants::{damage, privacy, tasks};
+use crate::invariants::{caches, damage, privacy, tasks};
 use crate::model::decisions::{Ledger, Request};
 use crate::model::staff::Person;
-use crate::model::step::{Child, Step, Verdict};
+use crate::model::step::{Child, ScenarioStep, Verdict};
 use crate::model::world::World;
 
 pub struct Driver {
@@ -41,6 +41,8 @@ pub struct Driver {
     pub records: Records,
     /// The faults of the current step after which the run can go on.
     pub faults: Vec<Fault>,
+    /// Whether the comparison with last week is also cached before a day's changes.
+    pub fills_caches: bool,
     /// The state before a merge, while that is the last step.
     before_merge: Option<Snapshot>,
     backup: Option<Backup>,
@@ -94,6 +96,7 @@ impl Driver {
             before: world.clone(),
             world,
             faults: Vec::new(),
+            fills_caches: false,
             before_merge: None,
             backup: None,
             folder,
@@ -103,65 +106,74 @@ impl Driver {
         Ok(driver)
     }
 
-    pub async fn take(&mut self, step: Step) -> Outcome {
+    pub async fn take(&mut self, step: ScenarioStep) -> Outcome {
         self.before = self.world.clone();
         assert!(self.world.apply(step), "{step:?} does not fit");
         let before_merge = self.before_merge.take();
-        if let Step::Mistake(child, turn) = step {
+        if let ScenarioStep::Mistake(child, turn) = step {
             self.deliver_mistake(child, turn).await?;
         }
         self.server.move_to(self.world.today);
         // The server keeps a day's findings, so they are read before the day's changes as well as after them.
-        if matches!(step, Step::Life(..) | Step::Mistake(..) | Step::Application(_)) || step.hears()
+        if matches!(
+            step,
+            ScenarioStep::Life(..) | ScenarioStep::Mistake(..) | ScenarioStep::Application(_)
+        ) || step.hears()
         {
             self.server.get(Person::Officer, "/exceptions?limit=1").send().await?;
+            if self.fills_caches {
+                caches::fill(&self.server).await?;
+            }
         }
         match step {
-            Step::Damage(child) => damage::check(self, child).await?,
-            Step::EnterTwice(child) => self.enter_twice(child).await?,
-            Step::TwoOpenRows(child) => self.import_two_open_rows(child).await?,
-            Step::CloseEarly(child) => self.close(child, self.world.today).await?,
-            Step::TypeReview(child) => self.type_review(child).await?,
-            Step::Remark(child) => self.remark(child).await?,
-            Step::DoTasks => tasks::complete_all(self).await?,
-            Step::Book(child) | Step::Match(child, _) | Step::Urgent(child) => {
-                self.book(child, step).await?
-            }
-            Step::UseOffers(child) => self.use_offers(child).await?,
-            Step::MoveSitting(_) => self.move_sitting().await?,
-            Step::Hear | Step::Refuse => {
-                self.hear(if step == Step::Hear { Verdict::For } else { Verdict::Against }).await?;
+            ScenarioStep::Damage(child) => damage::check(self, child).await?,
+            ScenarioStep::EnterTwice(child) => self.enter_twice(child).await?,
+            ScenarioStep::TwoOpenRows(child) => self.import_two_open_rows(child).await?,
+            ScenarioStep::CloseEarly(child) => self.close(child, self.world.today).await?,
+            ScenarioStep::TypeReview(child) => self.type_review(child).await?,
+            ScenarioStep::Remark(child) => self.remark(child).await?,
+            ScenarioStep::DoTasks => tasks::complete_all(self).await?,
+            ScenarioStep::Book(child)
+            | ScenarioStep::Match(child, _)
+            | ScenarioStep::Urgent(child) => self.book(child, step).await?,
+            ScenarioStep::UseOffers(child) => self.use_offers(child).await?,
+            ScenarioStep::MoveSitting(_) => self.move_sitting().await?,
+            ScenarioStep::Hear | ScenarioStep::Refuse => {
+                self.hear(if step == ScenarioStep::Hear { Verdict::For } else { Verdict::Against })
+                    .await?;
                 privacy::check_letters(self).await?;
             }
-            Step::Decide(child, verdict) => self.decide(child, verdict).await?,
-            Step::Correct(child, slip) => self.correct(child, slip).await?,
-            Step::StandDown(child) => self.stand_down(child).await?,
-            Step::DeputyChaired => self.name_deputy().await?,
-            Step::ChairPromotes => self.promote().await?,
-            Step::Cover(child) => self.cover(child).await?,
-            Step::Emergency(child) => self.take_emergency_access(child).await?,
-            Step::OtherPanelSits => self.hold_other_panel().await?,
-            Step::LateFile(child) => self.add_late_file(child).await?,
-            Step::SyncAdopted => self.sync_adopted().await?,
-            Step::Restrict(child) | Step::Unrestrict(child) => self.restrict(child).await?,
-            Step::GiveAccess(child) => self.give_access(child).await?,
-            Step::Merge(kept, other) => self.merge(kept, other).await?,
-            Step::UndoMerge => self.undo_merge(before_merge).await?,
-            Step::Hold(child) => self.hold(child).await?,
-            Step::Release(child) => self.release(child).await?,
-            Step::Redact(child) => self.remove(child, "text").await?,
-            Step::Dispose(child) => self.remove(child, "case").await?,
-            Step::BackUp => self.back_up().await?,
-            Step::Rehearse(child) => self.rehearse(child).await?,
-            Step::Restore => self.restore().await?,
-            Step::MoveDatabase => self.move_database().await?,
+            ScenarioStep::Decide(child, verdict) => self.decide(child, verdict).await?,
+            ScenarioStep::Correct(child, slip) => self.correct(child, slip).await?,
+            ScenarioStep::StandDown(child) => self.stand_down(child).await?,
+            ScenarioStep::DeputyChaired => self.name_deputy().await?,
+            ScenarioStep::ChairPromotes => self.promote().await?,
+            ScenarioStep::Cover(child) => self.cover(child).await?,
+            ScenarioStep::Emergency(child) => self.take_emergency_access(child).await?,
+            ScenarioStep::OtherPanelSits => self.hold_other_panel().await?,
+            ScenarioStep::LateFile(child) => self.add_late_file(child).await?,
+            ScenarioStep::SyncAdopted => self.sync_adopted().await?,
+            ScenarioStep::Restrict(child) | ScenarioStep::Unrestrict(child) => {
+                self.restrict(child).await?
+            }
+            ScenarioStep::GiveAccess(child) => self.give_access(child).await?,
+            ScenarioStep::Merge(kept, other) => self.merge(kept, other).await?,
+            ScenarioStep::UndoMerge => self.undo_merge(before_merge).await?,
+            ScenarioStep::Hold(child) => self.hold(child).await?,
+            ScenarioStep::Release(child) => self.release(child).await?,
+            ScenarioStep::Redact(child) => self.remove(child, "text").await?,
+            ScenarioStep::Dispose(child) => self.remove(child, "case").await?,
+            ScenarioStep::BackUp => self.back_up().await?,
+            ScenarioStep::Rehearse(child) => self.rehearse(child).await?,
+            ScenarioStep::Restore => self.restore().await?,
+            ScenarioStep::MoveDatabase => self.move_database().await?,
             // The server learns of the others through the routes.
             _ => {}
         }
         if step.delivers() {
             self.deliver(step).await?;
         }
-        if let Step::UndoImport(child) = step {
+        if let ScenarioStep::UndoImport(child) = step {
             self.import_and_undo(child, Turn::Breakdown).await?;
         }
         self.run_jobs_and_mail().await

@@ -9,11 +9,17 @@ use crate::fault::{Outcome, Symptom};
 use crate::model::staff::Person::{self, Administrator, Chair, Lawyer};
 use crate::model::step::{Child, Verdict};
 
-/// Who calls an operation, its name, the end of its path, and a valid body.
-pub(super) type Call = (Person, &'static str, &'static str, Value);
+/// A request for an operation that a booking may offer.
+pub(super) struct BookingCall {
+    pub person: Person,
+    pub operation: &'static str,
+    /// The part of the path after the booking's id.
+    pub path_end: &'static str,
+    pub body: Value,
+}
 
 enum Act {
-    Call(Call),
+    Call(BookingCall),
     Recommend,
     Conclude,
 }
@@ -29,16 +35,19 @@ impl Driver {
         let place =
             json!({ "sittingId": self.records.sitting, "reason": "Another time is better." });
         let paper = json!({ "document": "care_plan" });
+        let call = |person, operation, path_end, body| {
+            Act::Call(BookingCall { person, operation, path_end, body })
+        };
         let mut acts = [
-            Act::Call((self.keeper(child), "submitPaperwork", "papers", paper)),
-            Act::Call((Lawyer, "recordLegalAdvice", "legal-advice", advice)),
-            Act::Call((Administrator, "moveBooking", "relocation", place)),
-            Act::Call((Chair, "overridePaperworkRemoval", "removal-override", keep)),
+            call(self.keeper(child), "submitPaperwork", "papers", paper),
+            call(Lawyer, "recordLegalAdvice", "legal-advice", advice),
+            call(Administrator, "moveBooking", "relocation", place),
+            call(Chair, "overridePaperworkRemoval", "removal-override", keep),
             Act::Recommend,
             Act::Conclude,
-            Act::Call((Chair, "adjournBooking", "adjournment", reason.clone())),
-            Act::Call((Chair, "deferBooking", "deferral", reason.clone())),
-            Act::Call((self.keeper(child), "withdrawBooking", "withdrawal", reason)),
+            call(Chair, "adjournBooking", "adjournment", reason.clone()),
+            call(Chair, "deferBooking", "deferral", reason.clone()),
+            call(self.keeper(child), "withdrawBooking", "withdrawal", reason),
         ];
         let first = self.world.today.ordinal() as usize % acts.len();
         acts.rotate_left(first);
@@ -57,8 +66,9 @@ impl Driver {
         &mut self,
         child: Child,
         path: &str,
-        (person, name, end, body): Call,
+        call: BookingCall,
     ) -> Outcome<Value> {
+        let BookingCall { person, operation: name, path_end: end, body } = call;
         let read = self.server.get(person, path).allowing(&[404]).await?;
         if read.status == 404 {
             return Ok(Value::Null);

@@ -13,23 +13,23 @@ use crate::model::decisions::Request;
 use crate::model::life::invented_carers;
 use crate::model::staff::Person::{Administrator, Chair, Member};
 use crate::model::staff::Person::{Head, Inspector, Locum, Manager, Worker};
-use crate::model::step::{CHILDREN, Carers, Child, Step, Verdict};
+use crate::model::step::{CHILDREN, Carers, Child, ScenarioStep, Verdict};
 use crate::model::world::SIBLINGS;
 
 /// The statuses with which a policy may refuse to book or to approve.
 const REFUSALS: &[u16] = &[409, 422];
 
 impl Driver {
-    pub(super) async fn book(&mut self, child: Child, step: Step) -> Outcome {
+    pub(super) async fn book(&mut self, child: Child, step: ScenarioStep) -> Outcome {
         let council = self.server.council;
-        let with = if let Step::Match(_, carers) = step { Some(carers) } else { None };
+        let with = if let ScenarioStep::Match(_, carers) = step { Some(carers) } else { None };
         let matching = council.matching.as_ref().filter(|_| with.is_some());
         let Some(wanted) = matching.or(council.panel.as_ref()) else { return Ok(()) };
         if self.before.stored.sitting.is_none() {
             self.call_sitting(wanted).await?;
         }
         let panel = self.records.panel.filter(|it| it.code != wanted.code).unwrap_or(wanted);
-        if step == Step::Urgent(child) {
+        if step == ScenarioStep::Urgent(child) {
             self.decide_urgently(child, panel).await?;
         }
         let with = with.filter(|_| panel.is_match());
@@ -111,7 +111,7 @@ impl Driver {
         body
     }
 
-    /// Those whom the server must know, or else those whom the worker names.
+    /// The child's present carers: from the server's records if those have them, or else as the worker names them.
     pub(super) fn present_carers(&self, child: Child) -> Vec<String> {
         let named = || self.world.stored.cases[&child].life.carer().into_iter().collect();
         self.world.known_carers(child).unwrap_or_else(named)

@@ -14,15 +14,15 @@ use crate::fault::{Outcome, Symptom};
 use crate::invariants::undo::Snapshot;
 use crate::model::life::Life;
 use crate::model::staff::Person::{self, Clerk, Officer, System};
-use crate::model::step::{Child, ROUTES, Route, Step};
+use crate::model::step::{Child, ROUTES, Route, ScenarioStep};
 use crate::model::world::{FIRST_DAY, World};
 
 impl Driver {
-    pub(super) async fn deliver(&mut self, step: Step) -> Outcome {
+    pub(super) async fn deliver(&mut self, step: ScenarioStep) -> Outcome {
         let world = self.world.clone();
         self.send_staff().await?;
         let corrects_files =
-            matches!(step, Step::Mistake(child, _) if world.uses(child, Route::Files));
+            matches!(step, ScenarioStep::Mistake(child, _) if world.uses(child, Route::Files));
         self.send(&world, corrects_files).await?;
         for (child, case) in &world.stored.cases {
             if self.is_being_sealed(*child) {
@@ -73,7 +73,7 @@ impl Driver {
     /// The world if this turn had happened in place of the current step.
     fn imagined(&self, child: Child, turn: Turn) -> World {
         let mut world = self.before.clone();
-        assert!(world.apply(Step::Life(child, turn)));
+        assert!(world.apply(ScenarioStep::Life(child, turn)));
         world
     }
 
@@ -327,7 +327,7 @@ pub async fn sync(server: &Server, cases: Vec<Value>) -> Outcome<Value> {
 /// The facts that were set by name.
 #[derive(Clone, Default)]
 pub struct Facts {
-    /// Those that the council's rules have.
+    /// The facts that the council's rules declare.
     names: BTreeSet<String>,
     by_path: BTreeMap<String, Option<NaiveDate>>,
 }

@@ -25,13 +25,13 @@ pub struct Server {
     pub clock: &'static AtomicI64,
     clients: RefCell<BTreeMap<Person, Client>>,
     /// The responses that have not been searched for leaks yet.
-    pub responses: RefCell<Vec<Shown>>,
+    pub responses: RefCell<Vec<ShownText>>,
     /// The number of changes that people have made, by request.
     pub entries: RefCell<BTreeMap<String, usize>>,
 }
 
 /// A text that a person got.
-pub struct Shown {
+pub struct ShownText {
     pub to: Person,
     pub place: String,
     pub text: String,
@@ -51,7 +51,7 @@ impl Server {
         Self::with_rules(council, council.rules(), database, clock, &settings).await
     }
 
-    /// The same with other rules, and without a setting for the first day.
+    /// Starts a server with the given rules, and without the setting `steps_tracked_from`.
     pub async fn with_rules(
         council: &'static Council,
         rules: Councils,
@@ -169,7 +169,7 @@ impl Request<'_> {
         if response.status < 300 && person != Person::System && !place.starts_with("GET") {
             *server.entries.borrow_mut().entry(place.clone()).or_default() += 1;
         }
-        server.responses.borrow_mut().push(Shown {
+        server.responses.borrow_mut().push(ShownText {
             to: person,
             place,
             text: response.text.clone(),

@@ -7,7 +7,7 @@ use serde_json::{Value, json};
 use crate::driver::Driver;
 use crate::driver::server::{day, text};
 use crate::fault::{Fault, Outcome, Symptom};
-use crate::model::decisions::Made;
+use crate::model::decisions::DecisionVersion;
 use crate::model::staff::Person::{Clerk, Officer};
 
 const CHECK_LETTER: &str = "check_sent_letter";
@@ -15,7 +15,7 @@ const CORRECT_MINUTES: &str = "correct_minutes";
 const TELL: &str = "tell_of_withdrawn_decision";
 
 /// A child's tasks before a correction.
-pub struct Before {
+pub struct TasksBeforeCorrection {
     tasks: Vec<Value>,
     /// Whether approved minutes have the decision, in any version.
     is_minuted: bool,
@@ -23,9 +23,9 @@ pub struct Before {
     filed: BTreeSet<String>,
 }
 
-impl Before {
+impl TasksBeforeCorrection {
     /// The clerk first adds a paragraph to each unsent letter, so that there is a draft to lose.
-    pub async fn read(driver: &Driver, old: &Made) -> Outcome<Self> {
+    pub async fn read(driver: &Driver, old: &DecisionVersion) -> Outcome<Self> {
         let (server, ledger) = (&driver.server, &driver.records.ledger);
         for letter in server.tasks(Clerk, &format!("decisionId={}&kind=letter", old.id)).await? {
             let path = format!("/letters/{}/draft", text(&letter["id"]));
@@ -56,12 +56,17 @@ impl Before {
         same.max_by_key(|it| text(&it["createdAt"])).map(|it| it["id"].clone()).unwrap_or_default()
     }
 
-    pub fn sent_letters(&self, made: &Made) -> Vec<&Value> {
+    pub fn sent_letters(&self, made: &DecisionVersion) -> Vec<&Value> {
         let own = self.tasks.iter().filter(|it| it["decisionId"] == made.id);
         own.filter(|it| it["kind"] == "letter" && it["completedOn"].is_string()).collect()
     }
 
-    pub async fn compare(self, driver: &Driver, old: &Made, new: &Made) -> Outcome<Vec<Fault>> {
+    pub async fn compare(
+        self,
+        driver: &Driver,
+        old: &DecisionVersion,
+        new: &DecisionVersion,
+    ) -> Outcome<Vec<Fault>> {
         let after = tasks_of(driver, new).await?;
         let is_new = |it: &&Value| self.tasks.iter().all(|known| known["id"] != it["id"]);
         let mut added: Vec<&str> = after.iter().filter(is_new).map(name).collect();
@@ -119,7 +124,7 @@ impl Before {
         Ok(faults)
     }
 
-    fn has_open(&self, code: &str, made: &Made) -> bool {
+    fn has_open(&self, code: &str, made: &DecisionVersion) -> bool {
         self.tasks.iter().any(|it| {
             it["code"] == code
                 && it["bookingId"] == json!(made.booking)
@@ -129,7 +134,7 @@ impl Before {
 }
 
 /// In every status, and without the notices that a task is overdue.
-async fn tasks_of(driver: &Driver, made: &Made) -> Outcome<Vec<Value>> {
+async fn tasks_of(driver: &Driver, made: &DecisionVersion) -> Outcome<Vec<Value>> {
     let id = &driver.records.cases[&made.child];
     let query = format!("caseId={id}&status=open&status=completed&status=cancelled");
     let mut tasks = driver.server.tasks(Officer, &query).await?;

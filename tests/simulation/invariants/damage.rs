@@ -33,7 +33,7 @@ pub async fn check(driver: &Driver, child: Child) -> Outcome {
     server.move_to(world.today);
     let (life, today) = (&world.lives[&child], world.today);
     let seed = u64::from(today.num_days_from_ce().unsigned_abs()) * 3 + child as u64;
-    let mut trial = Trial { server, life, today, random: Random::of(seed) };
+    let mut trial = DamageTrial { server, life, today, random: Random::of(seed) };
     match world.routes[&child][0] {
         Route::Hand => trial.by_hand().await,
         Route::Sync => trial.by_sync().await,
@@ -41,7 +41,7 @@ pub async fn check(driver: &Driver, child: Child) -> Outcome {
     }
 }
 
-struct Trial<'a> {
+struct DamageTrial<'a> {
     server: Server,
     life: &'a Life,
     today: NaiveDate,
@@ -61,7 +61,7 @@ enum Mistake {
     Closure,
 }
 
-impl Trial<'_> {
+impl DamageTrial<'_> {
     async fn by_hand(&mut self) -> Outcome {
         let case = self.server.post(Clerk, "/cases", self.life.case()).send().await?;
         let (case, events) = (format!("/cases/{}", text(&case["id"])), self.life.events());

@@ -7,14 +7,14 @@ use serde_json::{Value, json};
 use crate::driver::Driver;
 use crate::driver::server::{day, items, text};
 use crate::fault::{Fault, Outcome, Symptom};
-use crate::model::decisions::{Kind, Ledger, Made, Request, WHY_URGENT, in_words};
+use crate::model::decisions::{DecisionVersion, Kind, Ledger, Request, WHY_URGENT, in_words};
 use crate::model::staff::Person::Officer;
 use crate::model::step::{Child, Verdict};
 
 pub async fn agree(driver: &Driver) -> Outcome<Vec<Fault>> {
     let (ledger, mut faults) = (&driver.records.ledger, Vec::new());
     for (child, _) in driver.world.separate_cases() {
-        let mut reader = Reader { driver, ledger, child, faults: &mut faults };
+        let mut reader = DecisionChecker { driver, ledger, child, faults: &mut faults };
         reader.agenda().await?;
         if ledger.latest(child).is_none() {
             continue;
@@ -32,14 +32,14 @@ pub async fn agree(driver: &Driver) -> Outcome<Vec<Fault>> {
 }
 
 /// Reads all that the server says of one child's requests.
-struct Reader<'a> {
+struct DecisionChecker<'a> {
     driver: &'a Driver,
     ledger: &'a Ledger,
     child: Child,
     faults: &'a mut Vec<Fault>,
 }
 
-impl<'a> Reader<'a> {
+impl<'a> DecisionChecker<'a> {
     /// The booking on the next sitting.
     async fn agenda(&mut self) -> Outcome {
         let is_booked = self.driver.world.stored.agenda.contains(&self.child);
@@ -124,13 +124,13 @@ impl<'a> Reader<'a> {
         Ok(())
     }
 
-    async fn note_and_letters(&mut self, made: &Made) -> Outcome {
+    async fn note_and_letters(&mut self, made: &DecisionVersion) -> Outcome {
         let view = self.read(&format!("/decisions/{}", made.id)).await?;
         self.decision("decision", &view, made);
         let note = &view["caseNote"];
         self.has("note", note, &json!({ "carers": made.carers, "outcomeLabel": made.label() }));
         self.prints("note", text(&note["text"]), made);
-        let is_replaced = |it: &Made| it.end.is_some_and(|end| !end.keeps_outcome);
+        let is_replaced = |it: &DecisionVersion| it.end.is_some_and(|end| !end.keeps_outcome);
         if !self.versions().any(is_replaced) {
             self.omits("note", &text(&note["text"]).to_lowercase(), "withdrawn");
         }
@@ -146,7 +146,7 @@ impl<'a> Reader<'a> {
     }
 
     /// The words are those of Derby's template, because no other policy has a letter.
-    async fn letter(&mut self, task: &Value, made: &Made) -> Outcome {
+    async fn letter(&mut self, task: &Value, made: &DecisionVersion) -> Outcome {
         let page = self.page(&format!("/letters/{}/page", text(&task["id"]))).await?;
         let is_sent = task["completedOn"].is_string();
         let to = match made.carers.is_empty() || made.was_sent_unnamed {
@@ -217,7 +217,7 @@ impl<'a> Reader<'a> {
     }
 
     /// A decision in a list, or on its own.
-    fn decision(&mut self, place: &str, shown: &Value, made: &Made) {
+    fn decision(&mut self, place: &str, shown: &Value, made: &DecisionVersion) {
         let wanted = json!({
             "outcome": made.outcome(), "outcomeLabel": made.label(), "decidedOn": made.on, "decidedBy": post_of(made),
             "carers": made.carers, "rationale": made.reasons, "status": "in_force",
@@ -238,7 +238,7 @@ impl<'a> Reader<'a> {
         }
     }
 
-    fn urgent(&mut self, place: &str, item: &Value, made: &Made) {
+    fn urgent(&mut self, place: &str, item: &Value, made: &DecisionVersion) {
         let (place, shown) = (format!("urgent decision in {place}"), &item["urgentDecision"]);
         let wanted = json!({
             "id": made.id, "outcome": made.outcome(), "decidedOn": made.on, "decidedBy": post_of(made), "reason": WHY_URGENT,
@@ -248,7 +248,7 @@ impl<'a> Reader<'a> {
     }
 
     /// A recommendation on a withdrawn booking waits for nothing.
-    fn stands(&mut self, place: &str, shown: &Value, made: &Made, withdrawn: &[&str]) {
+    fn stands(&mut self, place: &str, shown: &Value, made: &DecisionVersion, withdrawn: &[&str]) {
         if made.booking.as_deref().is_none_or(|id| !withdrawn.contains(&id)) {
             self.has(place, shown, &json!({ "standing": self.ledger.standing(made) }));
         }
@@ -259,7 +259,7 @@ impl<'a> Reader<'a> {
             .then(|| self.ledger.standing_of_request(request))
     }
 
-    fn summary(&mut self, place: &str, summary: &Value, made: &Made) {
+    fn summary(&mut self, place: &str, summary: &Value, made: &DecisionVersion) {
         self.says(place, "outcome", text(summary), &format!(": {}", made.label()));
         self.says(place, "day and maker", text(summary), &made.sentence());
         if made.kind == Kind::Urgent && self.ledger.ratification(made) != Some(Verdict::For) {
@@ -268,7 +268,7 @@ impl<'a> Reader<'a> {
     }
 
     /// A document with the whole decision.
-    fn prints(&mut self, place: &str, page: &str, made: &Made) {
+    fn prints(&mut self, place: &str, page: &str, made: &DecisionVersion) {
         self.says(place, "outcome", page, &made.label());
         self.says(place, "day and maker", page, &made.sentence());
         self.says(place, "reasons", page, &made.reasons);
@@ -320,7 +320,7 @@ impl<'a> Reader<'a> {
         self.ledger.requests.iter().filter(move |it| it.child == child)
     }
 
-    fn versions(&self) -> impl Iterator<Item = &'a Made> + use<'a> {
+    fn versions(&self) -> impl Iterator<Item = &'a DecisionVersion> + use<'a> {
         let child = self.child;
         self.ledger.made.iter().filter(move |it| it.child == child)
     }
@@ -340,6 +340,6 @@ fn find<'a>(list: &'a Value, name: &str, id: &str) -> Option<&'a Value> {
     items(list).iter().find(|it| it[name] == id)
 }
 
-fn post_of(made: &Made) -> &'static str {
+fn post_of(made: &DecisionVersion) -> &'static str {
     made.maker().map_or("panel", |it| it.post)
 }

@@ -1,5 +1,6 @@
 //! What has to hold after every step. `CONTRIBUTING.md` lists the invariants by number.
 
+pub mod caches;
 mod children;
 pub mod claims;
 pub mod copies;
@@ -27,6 +28,7 @@ use crate::model::staff::Person::Officer;
 pub async fn check(driver: &mut Driver, copies: &mut Copies, is_thorough: bool) -> Outcome {
     let findings = Findings::read(&driver.server).await?;
     let faults = [
+        caches::are_fresh(driver).await?,
         children::have_cases(driver).await?,
         children::are_listed(driver, &findings).await?,
         claims::hold(driver).await?,

@@ -10,7 +10,7 @@ use crate::model::staff::Person::{
     Worker,
 };
 
-/// Its responses are not searched for markers, because the model does not know loans and cover.
+/// The responses of this check are not searched for markers, because the model does not know loans and cover.
 pub async fn is_exact(driver: &mut Driver) -> Outcome {
     let others =
         [Manager(0), Manager(1), Administrator, Chair, OtherChair, Member, Inspector, Locum];

@@ -9,7 +9,7 @@ use permanence_core::contract::code::task::GIVE_ACCESS;
 use serde_json::Value;
 
 use crate::driver::Driver;
-use crate::driver::server::{Shown, text};
+use crate::driver::server::{ShownText, text};
 use crate::fault::{Fault, Outcome, Symptom};
 use crate::model::staff::Person::{self, Administrator, Head, Member, Officer, System, Worker};
 use crate::model::step::{CHILDREN, Child};
@@ -118,7 +118,7 @@ pub async fn read_everything(driver: &mut Driver) -> Outcome {
 
 /// Searches the responses and the mail since the last call. While a step is under way, what was allowed before it still is.
 pub fn check_responses(driver: &mut Driver, is_during_step: bool) {
-    for Shown { to, place, mut text } in driver.server.responses.take() {
+    for ShownText { to, place, mut text } in driver.server.responses.take() {
         if (to, place.as_str()) == (Head, "GET /tasks") {
             text = without_references_to_grant(&text);
         }
@@ -183,7 +183,7 @@ fn forbidden(world: &World, person: Person) -> Vec<(Child, String)> {
     children.chain(sealed).chain(world.redacted.iter().cloned()).collect()
 }
 
-/// Those of the people from whom something has to be kept.
+/// Selects the people from whom something has to be hidden.
 fn outsiders(world: &World, people: &[Person]) -> Vec<Person> {
     people.iter().copied().filter(|person| !forbidden(world, *person).is_empty()).collect()
 }

@@ -5,20 +5,20 @@ use permanence_api::demo::Turn;
 
 use super::life::Life;
 use super::staff::Person;
-use super::step::Step::*;
-use super::step::{Child, ROUTES, Route, Step};
+use super::step::ScenarioStep::*;
+use super::step::{Child, ROUTES, Route, ScenarioStep};
 use super::truth::is_working_day;
 use super::world::{Case, SIBLINGS, Work, World};
 
 impl World {
     /// Takes a step. One that does not fit changes nothing, so any step can be left out to shorten a failure.
-    pub fn apply(&mut self, step: Step) -> bool {
+    pub fn apply(&mut self, step: ScenarioStep) -> bool {
         if !self.fits(step) {
             return false;
         }
         self.pass(match step {
             Wait(days) => self.today + Days::new(days.into()),
-            Step::Life(..)
+            ScenarioStep::Life(..)
             | SiblingsEnter
             | Application(_)
             | TypeReview(_)
@@ -44,10 +44,10 @@ impl World {
         true
     }
 
-    fn change(&mut self, step: Step) {
+    fn change(&mut self, step: ScenarioStep) {
         let today = self.today;
         match step {
-            Step::Life(child, turn) => self.take(child, turn),
+            ScenarioStep::Life(child, turn) => self.take(child, turn),
             CloseEarly(child) => self.take(child, Turn::GoesHome),
             SiblingsEnter => SIBLINGS.into_iter().for_each(|child| {
                 let life = self.life(child);

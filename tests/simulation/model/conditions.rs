@@ -3,8 +3,8 @@
 use chrono::{Datelike as _, Days, TimeDelta};
 use permanence_api::demo::Turn;
 
-use super::step::Step::*;
-use super::step::{Child, Route, Step};
+use super::step::ScenarioStep::*;
+use super::step::{Child, Route, ScenarioStep};
 use super::world::{Case, SEAT, SIBLINGS, World};
 
 /// The generator writes the returns of at most 15 years.
@@ -33,7 +33,7 @@ impl World {
         self.case(child).is_some() && self.routes[&child].iter().all(|it| self.delivers(child, *it))
     }
 
-    pub fn fits(&self, step: Step) -> bool {
+    pub fn fits(&self, step: ScenarioStep) -> bool {
         let has = |child: Child, test: fn(&Case) -> bool| self.case(child).is_some_and(test);
         let is_open = |child: Child| has(child, |case| case.life.in_care().is_some());
         let is_plain = |child: Child| has(child, |case| case.work.restricted_to.is_none());
@@ -41,7 +41,7 @@ impl World {
         let was_synced = |case: &Case| case.sources.contains(&Route::Sync);
         match step {
             Wait(days) => days > 0 && (self.today + Days::new(days.into())).year() <= LAST_YEAR,
-            Step::Life(child, turn) => self.can_take(child, turn),
+            ScenarioStep::Life(child, turn) => self.can_take(child, turn),
             SiblingsEnter => SIBLINGS.iter().all(|child| self.can_take(*child, Turn::Enters)),
             Application(child) => life(child).in_care().is_some_and(|care| {
                 care.is_with_adopters && life(child).applied_on < Some(care.with_carers_since)

@@ -13,7 +13,7 @@ pub const WHY_URGENT: &str = "The court sits first.";
 pub struct Ledger {
     pub requests: Vec<Request>,
     /// In the order in which they were recorded. A correction adds one.
-    pub made: Vec<Made>,
+    pub made: Vec<DecisionVersion>,
 }
 
 /// A booking.
@@ -38,7 +38,7 @@ pub enum Kind {
 
 /// One version of a decision or a recommendation.
 #[derive(Clone)]
-pub struct Made {
+pub struct DecisionVersion {
     pub id: String,
     pub child: Child,
     /// An urgent decision has none.
@@ -54,14 +54,14 @@ pub struct Made {
     pub was_sent_unnamed: bool,
     pub recorder: Person,
     pub recorded_on: NaiveDate,
-    pub end: Option<End>,
+    pub end: Option<Replacement>,
     /// The booking whose decision has ratified or refused this urgent one.
     pub settled_by: Option<String>,
 }
 
 /// The correction of a version.
 #[derive(Clone, Copy)]
-pub struct End {
+pub struct Replacement {
     pub on: NaiveDate,
     /// Whether the outcome and the carers stayed.
     pub keeps_outcome: bool,
@@ -73,28 +73,29 @@ impl Ledger {
     }
 
     /// The last thing that was recorded for a child.
-    pub fn latest(&self, child: Child) -> Option<&Made> {
+    pub fn latest(&self, child: Child) -> Option<&DecisionVersion> {
         self.made.iter().rfind(|it| it.child == child)
     }
 
     /// What stood on a booking at the end of a day, the recommendation first.
-    pub fn on_booking(&self, id: &str, day: NaiveDate) -> Vec<&Made> {
-        let stood = |it: &&Made| it.recorded_on <= day && it.end.is_none_or(|end| day < end.on);
+    pub fn on_booking(&self, id: &str, day: NaiveDate) -> Vec<&DecisionVersion> {
+        let stood =
+            |it: &&DecisionVersion| it.recorded_on <= day && it.end.is_none_or(|end| day < end.on);
         self.made.iter().filter(|it| it.booking.as_deref() == Some(id)).filter(stood).collect()
     }
 
     /// The decision on a booking, or else its recommendation.
-    pub fn last_word(&self, id: &str) -> Option<&Made> {
+    pub fn last_word(&self, id: &str) -> Option<&DecisionVersion> {
         self.on_booking(id, NaiveDate::MAX).pop()
     }
 
     /// The urgent decision on a type of request that the panel has still to ratify.
-    pub fn unratified(&self, child: Child, panel: &Panel) -> Option<&Made> {
+    pub fn unratified(&self, child: Child, panel: &Panel) -> Option<&DecisionVersion> {
         self.made.iter().find(|it| it.awaits_ratification(child, panel))
     }
 
     /// The urgent decision that a booking brings to the panel.
-    pub fn brought_by(&self, request: &Request) -> Option<&Made> {
+    pub fn brought_by(&self, request: &Request) -> Option<&DecisionVersion> {
         match self.last_word(&request.id) {
             Some(_) => self.made.iter().find(|it| it.settled_by.as_ref() == Some(&request.id)),
             None => self.unratified(request.child, request.panel),
@@ -102,7 +103,7 @@ impl Ledger {
     }
 
     /// What the panel has said of an urgent decision.
-    pub fn ratification(&self, urgent: &Made) -> Option<Verdict> {
+    pub fn ratification(&self, urgent: &DecisionVersion) -> Option<Verdict> {
         Some(self.last_word(urgent.settled_by.as_ref()?)?.verdict)
     }
 
@@ -115,7 +116,7 @@ impl Ledger {
         }
     }
 
-    pub fn standing(&self, made: &Made) -> &'static str {
+    pub fn standing(&self, made: &DecisionVersion) -> &'static str {
         match made.booking.as_ref().and_then(|id| self.request(id)) {
             Some(request) => self.standing_of_request(request),
             None if made.settled_by.is_some() => "decided",
@@ -124,13 +125,13 @@ impl Ledger {
     }
 
     /// The day on which a version of a booking's decision lost its outcome or its carers, also through a later version.
-    pub fn withdrawn_on(&self, made: &Made) -> Option<NaiveDate> {
+    pub fn withdrawn_on(&self, made: &DecisionVersion) -> Option<NaiveDate> {
         let later = self.made.iter().skip_while(|it| it.id != made.id);
         let versions = later.filter(|it| (&it.booking, it.kind) == (&made.booking, made.kind));
         versions.filter_map(|it| it.end).find(|end| !end.keeps_outcome).map(|end| end.on)
     }
 
-    pub fn add(&mut self, made: Made) {
+    pub fn add(&mut self, made: DecisionVersion) {
         let mut all = self.made.iter_mut();
         if made.kind == Kind::Decision
             && let Some(urgent) = all.find(|it| it.awaits_ratification(made.child, made.panel))
@@ -140,14 +141,14 @@ impl Ledger {
         self.made.push(made);
     }
 
-    pub fn correct(&mut self, id: &str, new: Made) {
+    pub fn correct(&mut self, id: &str, new: DecisionVersion) {
         let old = self.made.iter_mut().find(|it| it.id == id).expect("a decision");
-        old.end = Some(End { on: new.recorded_on, keeps_outcome: new.has_outcome_of(old) });
+        old.end = Some(Replacement { on: new.recorded_on, keeps_outcome: new.has_outcome_of(old) });
         self.made.push(new);
     }
 }
 
-impl Made {
+impl DecisionVersion {
     /// `None` for the panel.
     pub fn maker(&self) -> Option<&'static Maker> {
         match self.kind {

@@ -7,11 +7,11 @@ use proptest::strategy::{Union, ValueTree as _};
 use proptest::test_runner::{Config, RngSeed, TestRunner};
 use proptest_state_machine::ReferenceStateMachine;
 
-use super::step::Step::*;
-use super::step::{Child, Route, Step};
+use super::step::ScenarioStep::*;
+use super::step::{Child, Route, ScenarioStep};
 use super::world::World;
 
-pub fn steps(seed: u64, length: usize) -> Vec<Step> {
+pub fn steps(seed: u64, length: usize) -> Vec<ScenarioStep> {
     let mut runner =
         TestRunner::new(Config { rng_seed: RngSeed::Fixed(seed), ..Config::default() });
     let tree =
@@ -20,12 +20,15 @@ pub fn steps(seed: u64, length: usize) -> Vec<Step> {
 }
 
 /// Steps that still fail, and of which none can be left out. Each try takes seconds, so whole blocks go first.
-pub fn shrink(mut steps: Vec<Step>, mut fails: impl FnMut(&[Step]) -> bool) -> Vec<Step> {
+pub fn shrink(
+    mut steps: Vec<ScenarioStep>,
+    mut fails: impl FnMut(&[ScenarioStep]) -> bool,
+) -> Vec<ScenarioStep> {
     let mut block = steps.len().div_ceil(6);
     loop {
         let before = steps.clone();
         // Each block shrinks to nothing.
-        let optional = |part: &[Step]| {
+        let optional = |part: &[ScenarioStep]| {
             Union::new_weighted(vec![(1, Just(Vec::new())), (u32::MAX - 1, Just(part.to_vec()))])
         };
         let blocks: Vec<_> = steps.chunks(block).map(optional).collect();
@@ -48,26 +51,26 @@ pub fn shrink(mut steps: Vec<Step>, mut fails: impl FnMut(&[Step]) -> bool) -> V
 
 impl ReferenceStateMachine for World {
     type State = Self;
-    type Transition = Step;
+    type Transition = ScenarioStep;
 
     fn init_state() -> BoxedStrategy<Self> {
         Just(Self::new()).boxed()
     }
 
-    fn transitions(world: &Self) -> BoxedStrategy<Step> {
-        let all = Step::all().into_iter().chain(waits(world));
+    fn transitions(world: &Self) -> BoxedStrategy<ScenarioStep> {
+        let all = ScenarioStep::all().into_iter().chain(waits(world));
         let fitting = all.filter(|step| world.fits(*step));
         Union::new_weighted(fitting.map(|step| (weight(world, step), Just(step))).collect()).boxed()
     }
 
-    fn apply(mut world: Self, step: &Step) -> Self {
+    fn apply(mut world: Self, step: &ScenarioStep) -> Self {
         world.apply(*step);
         world
     }
 }
 
 /// Weeks, months, and the days on both sides of the next limit.
-fn waits(world: &World) -> impl Iterator<Item = Step> {
+fn waits(world: &World) -> impl Iterator<Item = ScenarioStep> {
     let in_care = world.lives.values().filter_map(|life| life.in_care());
     let limits = in_care.flat_map(|care| care.reviews_due().into_iter().chain(care.plan_due()));
     let next = limits.filter_map(|due| u16::try_from((due - world.today).num_days()).ok()).min();
@@ -75,7 +78,7 @@ fn waits(world: &World) -> impl Iterator<Item = Step> {
 }
 
 /// A step that seldom fits is likely when it does, so that lives get as far as a second plan or placement.
-fn weight(world: &World, step: Step) -> u32 {
+fn weight(world: &World, step: ScenarioStep) -> u32 {
     let is_new = |child: Child| world.lives[&child].turns.is_empty();
     let care = |child: Child| world.lives[&child].in_care().unwrap_or_default();
     let was_heard = |child: Child| world.case(child).is_some_and(|it| it.work.is_newly_heard);

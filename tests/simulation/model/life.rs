@@ -154,7 +154,7 @@ impl Life {
         ]
     }
 
-    /// The same without those of an earlier placement or earlier proceedings.
+    /// The facts of the life, without those of an earlier placement or earlier proceedings.
     pub fn current_facts(&self) -> [(&'static str, Option<NaiveDate>); 3] {
         let care = self.in_care().expect("in care");
         self.facts().map(|(name, day)| match name {

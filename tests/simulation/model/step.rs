@@ -50,7 +50,7 @@ pub enum Slip {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Step {
+pub enum ScenarioStep {
     /// So many days pass. A child leaves care on their 18th birthday.
     Wait(u16),
     /// Happens on the next day.
@@ -102,7 +102,7 @@ pub enum Step {
 
     /// On the next sitting, with papers. A and B are one item.
     Book(Child),
-    /// The same for a fostering match, if the council has one and the sitting is not another panel's.
+    /// The child is booked for a fostering match, if the council has one and the sitting is not another panel's.
     Match(Child, Carers),
     /// The request cannot wait, so it is decided outside panel. Then it is booked.
     Urgent(Child),
@@ -112,7 +112,7 @@ pub enum Step {
     MoveSitting(i8),
     /// Time passes until the sitting. The panel decides, and the chair usually approves the minutes.
     Hear,
-    /// The same, and the panel is against the requests of A and B.
+    /// The sitting is held, and the panel is against the requests of A and B.
     Refuse,
     /// Two days pass, and the head of service decides on the panel's recommendation.
     Decide(Child, Verdict),
@@ -121,7 +121,7 @@ pub enum Step {
 
     /// The list of the last sitting is corrected: the member stood down for the child.
     StandDown(Child),
-    /// The same list is corrected: a deputy was in the chair.
+    /// The last sitting's attendance list is corrected: a deputy was in the chair.
     DeputyChaired,
     /// The chair tries to give a person a post, and to end the head of service's job.
     ChairPromotes,
@@ -159,10 +159,10 @@ pub enum Step {
     MoveDatabase,
 }
 
-impl Step {
+impl ScenarioStep {
     /// Every step but `Wait`.
     pub fn all() -> Vec<Self> {
-        use Step::*;
+        use ScenarioStep::*;
         let mut all = vec![SiblingsEnter, Repeat, DoTasks, Hear, UndoMerge, BackUp, Restore];
         all.extend([Refuse, DeputyChaired, ChairPromotes, OtherPanelSits, SyncAdopted]);
         all.extend([MoveSitting(14), MoveSitting(-7)]);
@@ -207,7 +207,7 @@ impl Step {
 
     /// Whether the routes deliver with this step. They do whenever a day has passed.
     pub fn delivers(self) -> bool {
-        use Step::*;
+        use ScenarioStep::*;
         match self {
             Wait(_) | Life(..) | SiblingsEnter | Application(_) | RecordIssue(_)
             | TypeReview(_) | EndPlan(_) | Use(..) | AddFiles(_) | Resume(_) | Resend(_)
@@ -225,17 +225,17 @@ impl Step {
     }
 }
 
-pub fn print(steps: &[Step]) -> String {
+pub fn print(steps: &[ScenarioStep]) -> String {
     steps.iter().map(|step| format!("{step:?}")).collect::<Vec<_>>().join("; ")
 }
 
-pub fn parse(text: &str) -> Result<Vec<Step>, String> {
+pub fn parse(text: &str) -> Result<Vec<ScenarioStep>, String> {
     let bare = |text: &str| text.replace(char::is_whitespace, "");
     let read = |word: &str| match word.strip_suffix(')').and_then(|call| call.split_once('(')) {
-        Some(("Wait", days)) => days.parse().ok().map(Step::Wait),
-        Some(("MoveSitting", days)) => days.parse().ok().map(Step::MoveSitting),
-        None if word == "MoveDatabase" => Some(Step::MoveDatabase),
-        _ => Step::all().into_iter().find(|step| bare(&print(&[*step])) == word),
+        Some(("Wait", days)) => days.parse().ok().map(ScenarioStep::Wait),
+        Some(("MoveSitting", days)) => days.parse().ok().map(ScenarioStep::MoveSitting),
+        None if word == "MoveDatabase" => Some(ScenarioStep::MoveDatabase),
+        _ => ScenarioStep::all().into_iter().find(|step| bare(&print(&[*step])) == word),
     };
     let unknown =
         |word: &str| format!("`{word}` is not a step; see tests/simulation/model/step.rs");

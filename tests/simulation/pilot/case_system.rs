@@ -18,8 +18,14 @@ const CHILDREN: usize = 30;
 /// The others arrive only by sync.
 const IMPORTED: usize = 25;
 
-/// What has happened since a child came into care: their age, the months since then, and each turn with its month.
-type History = (u32, u32, &'static [(u32, Turn)]);
+/// What has happened to a child before the first day.
+#[derive(Clone, Copy)]
+struct History {
+    age: u32,
+    months_in_care: u32,
+    /// Each turn with the number of months after the child came into care.
+    turns: &'static [(u32, Turn)],
+}
 
 const HISTORIES: [History; 10] = {
     use Turn::{CareOrder, InterimOrder, LongTermMatch, Moves, PlacedForAdoption, PlacementOrder};
@@ -28,16 +34,45 @@ const HISTORIES: [History; 10] = {
     const HOME: Turn = Turn::Plan(Plan::Home);
     const GUARDIANSHIP: Turn = Turn::Plan(Plan::Guardianship);
     [
-        (9, 22, &[(3, FOSTERING), (6, CareOrder)]),
-        (7, 24, &[(3, HOME), (6, CareOrder), (9, Moves(Placement::Parents))]),
-        (3, 7, &[(1, InterimOrder), (3, HOME)]),
-        (2, 16, &[(1, InterimOrder), (3, ADOPTION), (7, PlacementOrder)]),
-        (2, 15, &[(1, InterimOrder), (3, ADOPTION), (7, PlacementOrder), (12, PlacedForAdoption)]),
-        (3, 20, &[(2, Moves(Placement::Relative)), (3, GUARDIANSHIP), (6, CareOrder)]),
-        (12, 30, &[(3, FOSTERING), (6, CareOrder), (12, LongTermMatch)]),
-        (5, 3, &[]),
-        (14, 14, &[(3, FOSTERING), (6, CareOrder), (9, Moves(Placement::ChildrensHome))]),
-        (10, 5, &[(3, HOME)]),
+        History { age: 9, months_in_care: 22, turns: &[(3, FOSTERING), (6, CareOrder)] },
+        History {
+            age: 7,
+            months_in_care: 24,
+            turns: &[(3, HOME), (6, CareOrder), (9, Moves(Placement::Parents))],
+        },
+        History { age: 3, months_in_care: 7, turns: &[(1, InterimOrder), (3, HOME)] },
+        History {
+            age: 2,
+            months_in_care: 16,
+            turns: &[(1, InterimOrder), (3, ADOPTION), (7, PlacementOrder)],
+        },
+        History {
+            age: 2,
+            months_in_care: 15,
+            turns: &[
+                (1, InterimOrder),
+                (3, ADOPTION),
+                (7, PlacementOrder),
+                (12, PlacedForAdoption),
+            ],
+        },
+        History {
+            age: 3,
+            months_in_care: 20,
+            turns: &[(2, Moves(Placement::Relative)), (3, GUARDIANSHIP), (6, CareOrder)],
+        },
+        History {
+            age: 12,
+            months_in_care: 30,
+            turns: &[(3, FOSTERING), (6, CareOrder), (12, LongTermMatch)],
+        },
+        History { age: 5, months_in_care: 3, turns: &[] },
+        History {
+            age: 14,
+            months_in_care: 14,
+            turns: &[(3, FOSTERING), (6, CareOrder), (9, Moves(Placement::ChildrensHome))],
+        },
+        History { age: 10, months_in_care: 5, turns: &[(3, HOME)] },
     ]
 };
 
@@ -91,22 +126,23 @@ impl Child {
         child
     }
 
-    /// One of those whose lives give the lists work.
+    /// A child whose history may put them on the weekly list.
     pub fn with_history(number: usize, random: &mut Random) -> Self {
-        Self::with(HISTORIES[number % HISTORIES.len()], true, number, random)
+        Self::from_history(HISTORIES[number % HISTORIES.len()], true, number, random)
     }
 
     /// One of the majority, who have had their reviews and their plan in time.
     pub fn in_time(number: usize, random: &mut Random) -> Self {
-        Self::with(HISTORIES[IN_TIME[number % IN_TIME.len()]], false, number, random)
+        Self::from_history(HISTORIES[IN_TIME[number % IN_TIME.len()]], false, number, random)
     }
 
-    fn with(
-        (age, months, turns): History,
+    fn from_history(
+        history: History,
         may_miss_review: bool,
         number: usize,
         random: &mut Random,
     ) -> Self {
+        let History { age, months_in_care: months, turns } = history;
         let entered = FIRST_DAY - Months::new(months) - Days::new(random.below(28) as u64);
         let mut child = Self::new(number, age, random);
         // Every third child has missed the latest review.

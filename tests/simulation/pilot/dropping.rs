@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 
-use super::steps::{Row, Taken};
+use super::steps::{Row, StepOutcome};
 use super::{Attempt, Pilot, Problem};
 use crate::driver::server::{items, text};
 use crate::fault::Outcome;
@@ -57,9 +57,9 @@ impl Pilot {
     }
 
     /// The manager reopens the task of a row in one week, and accepts the delay in the next.
-    pub(super) async fn after_drop(&mut self, row: &Row) -> Outcome<Taken> {
+    pub(super) async fn after_drop(&mut self, row: &Row) -> Outcome<StepOutcome> {
         let accepts = row.step()["canAcceptDelay"] == true && self.report.rows.len() % 2 == 1;
-        Ok(Taken::Tried(match accepts {
+        Ok(StepOutcome::Tried(match accepts {
             true => self.accept_delay(row).await?,
             false => self.reopen(row.owner, &row.step()["followUpId"]).await?,
         }))

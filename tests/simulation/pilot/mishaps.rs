@@ -29,7 +29,7 @@ impl Pilot {
             let child = &self.system.children[25];
             let path = format!("/cases/{}/closure", child.case_id);
             let body = json!({ "reason": "It is another child's case." });
-            self.attempt_with(Method::PUT, Manager(child.worker % 2), &path, body).await?.ok();
+            self.attempt_by_method(Method::PUT, Manager(child.worker % 2), &path, body).await?.ok();
         }
         Ok(())
     }

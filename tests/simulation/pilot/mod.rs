@@ -187,10 +187,10 @@ impl Pilot {
 
     /// Sends a step that the server may refuse.
     async fn attempt(&self, person: Person, path: &str, body: Value) -> Outcome<Attempt> {
-        self.attempt_with(Method::POST, person, path, body).await
+        self.attempt_by_method(Method::POST, person, path, body).await
     }
 
-    async fn attempt_with(
+    async fn attempt_by_method(
         &self,
         method: Method,
         person: Person,

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use permanence_api::demo::Plan;
 use serde_json::{Value, json};
 
-use super::steps::{Row, Taken};
+use super::steps::{Row, StepOutcome};
 use super::{Pilot, Problem};
 use crate::driver::server::{items, text};
 use crate::fault::Outcome;
@@ -116,16 +116,18 @@ impl Pilot {
 
     async fn work_on(&mut self, row: &Row) -> Outcome {
         let (problem, why) = match self.take_step(row).await? {
-            Taken::Tried(Err(refusal)) => (Problem::Impossible, refusal.why),
-            Taken::Tried(Ok(_)) if self.has_row(row).await? => (Problem::Stays, row.describe()),
-            Taken::Unknown => {
+            StepOutcome::Tried(Err(refusal)) => (Problem::Impossible, refusal.why),
+            StepOutcome::Tried(Ok(_)) if self.has_row(row).await? => {
+                (Problem::Stays, row.describe())
+            }
+            StepOutcome::Unknown => {
                 self.report.skip(row.code(), &row.key());
                 return Ok(());
             }
             // The server has nothing to record for this kind.
-            Taken::InProgress if row.kind() != "as_the_rule_says" => return Ok(()),
+            StepOutcome::InProgress if row.kind() != "as_the_rule_says" => return Ok(()),
             taken => {
-                self.taken.extend(matches!(taken, Taken::Sent).then(|| row.key()));
+                self.taken.extend(matches!(taken, StepOutcome::Sent).then(|| row.key()));
                 self.report.kinds.insert(row.kind().to_owned());
                 self.report.used.extend(row.step()["operation"].as_str().map(str::to_owned));
                 return Ok(());
@@ -135,7 +137,7 @@ impl Pilot {
         Ok(())
     }
 
-    /// Whether its list still has the row with this step. An earlier step of the day can have ended it.
+    /// Whether the weekly list still has the row with this step. An earlier step of the day can have ended the row.
     pub(super) async fn has_row(&self, row: &Row) -> Outcome<bool> {
         Ok(self.read_again(row).await?.is_some())
     }

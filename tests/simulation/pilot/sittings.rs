@@ -28,7 +28,7 @@ impl Pilot {
                 .filter(|_| items(&sitting["sessions"]).is_empty());
             let body = json!({ "present": present, "chair": chair });
             let attended = self
-                .attempt_with(Method::PUT, Administrator, &format!("{path}/attendance"), body)
+                .attempt_by_method(Method::PUT, Administrator, &format!("{path}/attendance"), body)
                 .await?;
             self.expect("recordAttendance", attended);
             let listed = format!("/bookings?sittingId={}&status=listed", text(&sitting["id"]));

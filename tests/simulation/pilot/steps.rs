@@ -26,7 +26,7 @@ pub struct Row {
     pub owner: Person,
 }
 
-pub enum Taken {
+pub enum StepOutcome {
     /// The server was asked. If it agreed, the row must be gone or name another step.
     Tried(Attempt),
     /// The case system has it. The row must go with the next sync.
@@ -72,31 +72,31 @@ impl Row {
 }
 
 impl Pilot {
-    pub(super) async fn take_step(&mut self, row: &Row) -> Outcome<Taken> {
+    pub(super) async fn take_step(&mut self, row: &Row) -> Outcome<StepOutcome> {
         self.take_kind(row.kind(), row).await
     }
 
-    async fn take_kind(&mut self, kind: &str, row: &Row) -> Outcome<Taken> {
+    async fn take_kind(&mut self, kind: &str, row: &Row) -> Outcome<StepOutcome> {
         let (owner, step) = (row.owner, row.step());
         let booking = format!("/bookings/{}", text(&step["bookingId"]));
         let why = json!({ "reason": "It was checked with the team." });
-        Ok(Taken::Tried(match kind {
+        Ok(StepOutcome::Tried(match kind {
             "record_fact" => self.record_facts(row).await?,
             "submit_form" => self.submit_forms(row).await?,
             "record_event" => self.record_event(row).await?,
             "update_case" => {
                 let born = json!({ "dateOfBirth": self.today - Days::new(3000) });
-                self.attempt_with(Method::PATCH, owner, &row.path(""), born).await?
+                self.attempt_by_method(Method::PATCH, owner, &row.path(""), born).await?
             }
             "reopen_case" => self.attempt(owner, &row.path("/reopening"), why).await?,
             "close_case" => {
                 // The step also says to have the sync send a child who is in care.
                 if let Some(child) = self.system.child(&row.case_id).filter(|it| it.is_left_out) {
                     child.is_left_out = false;
-                    return Ok(Taken::Sent);
+                    return Ok(StepOutcome::Sent);
                 }
                 let body = json!({ "reason": "left_care" });
-                self.attempt_with(Method::PUT, owner, &row.path("/closure"), body).await?
+                self.attempt_by_method(Method::PUT, owner, &row.path("/closure"), body).await?
             }
             "complete_task" => return self.complete_task_of(row).await,
             "reopen_task" => return self.after_drop(row).await,
@@ -104,8 +104,8 @@ impl Pilot {
             "update_tracker_entry" => self.update_tracker_entry(row).await?,
             "write_report" => self.write_report(owner, &row.case_id, &step["findingCode"]).await?,
             "sign_report" => self.sign_next(owner, text(&step["exceptionReportId"])).await?,
-            "accept_delay" => match self.live_on_with(row) {
-                Taken::Sent => return Ok(Taken::Sent),
+            "accept_delay" => match self.act_in_life_on(row) {
+                StepOutcome::Sent => return Ok(StepOutcome::Sent),
                 _ => self.accept_delay(row).await?,
             },
             "confirm_records" => self.confirm(row).await?,
@@ -125,19 +125,19 @@ impl Pilot {
             }
             "send_data" => {
                 let child = self.system.child(&row.case_id);
-                return Ok(child.map_or(Taken::Unknown, |it| {
+                return Ok(child.map_or(StepOutcome::Unknown, |it| {
                     it.is_left_out = false;
-                    Taken::Sent
+                    StepOutcome::Sent
                 }));
             }
-            "correct_case_system" | "as_the_rule_says" => return Ok(self.live_on_with(row)),
-            _ => return Ok(Taken::Unknown),
+            "correct_case_system" | "as_the_rule_says" => return Ok(self.act_in_life_on(row)),
+            _ => return Ok(StepOutcome::Unknown),
         }))
     }
 
-    fn waits_if(is_right: bool, otherwise: &str) -> Taken {
+    fn waits_if(is_right: bool, otherwise: &str) -> StepOutcome {
         let refusal = Refusal { why: otherwise.to_owned(), is_by_rule: false };
-        if is_right { Taken::Waits } else { Taken::Tried(Err(refusal)) }
+        if is_right { StepOutcome::Waits } else { StepOutcome::Tried(Err(refusal)) }
     }
 
     /// Under missing data, staff answer that there is none.
@@ -207,7 +207,7 @@ impl Pilot {
     }
 
     /// The child must have such a task. Its own owner does it.
-    async fn complete_task_of(&mut self, row: &Row) -> Outcome<Taken> {
+    async fn complete_task_of(&mut self, row: &Row) -> Outcome<StepOutcome> {
         let codes = items(&row.step()["taskCodes"]);
         let all =
             self.server.list(row.owner, &format!("/tasks?caseId={}", text(&row.case_id))).await?;
@@ -239,7 +239,7 @@ impl Pilot {
         for entry in self.server.list(row.owner, &format!("/tracker-entries?{filter}")).await? {
             let path = format!("/tracker-entries/{}", text(&entry["id"]));
             let body = json!({ "content": { "completedOn": self.today }, "why": "It is done." });
-            last = last.and(self.attempt_with(Method::PATCH, row.owner, &path, body).await?);
+            last = last.and(self.attempt_by_method(Method::PATCH, row.owner, &path, body).await?);
         }
         Ok(last)
     }
@@ -255,7 +255,7 @@ impl Pilot {
     }
 
     /// The colleague takes the step that has this operation.
-    async fn ask_colleague(&mut self, row: &Row) -> Outcome<Taken> {
+    async fn ask_colleague(&mut self, row: &Row) -> Outcome<StepOutcome> {
         let kind = match text(&row.step()["operation"]) {
             "listTasks" => "complete_task",
             "confirmRecords" => "confirm_records",
@@ -264,10 +264,10 @@ impl Pilot {
             "recordRecommendation" => "record_recommendation",
             "recordTrackerEntry" => "record_tracker_entry",
             "signOffExceptionReport" => "sign_report",
-            _ => return Ok(Taken::Unknown),
+            _ => return Ok(StepOutcome::Unknown),
         };
         let Some(owner) = self.holder(&row.step()["colleagueRole"], &row.case_id) else {
-            return Ok(Taken::Unknown);
+            return Ok(StepOutcome::Unknown);
         };
         Box::pin(self.take_kind(kind, &Row { owner, ..row.clone() })).await
     }
@@ -289,16 +289,16 @@ impl Pilot {
 
     /// Does in the child's life what the row asks for, and records it in the case system. A review or a plan needs a day, and the
     /// rest takes months.
-    fn live_on_with(&mut self, row: &Row) -> Taken {
+    fn act_in_life_on(&mut self, row: &Row) -> StepOutcome {
         use Turn::{
             AdoptionOrder, CareOrder, GoesHome, GuardianshipOrder, LongTermMatch, PlacedForAdoption,
         };
         let is_in_reach = self.random.below(4) == 0;
         let today = self.today;
-        let Some(child) = self.system.child(&row.case_id) else { return Taken::Unknown };
+        let Some(child) = self.system.child(&row.case_id) else { return StepOutcome::Unknown };
         // No record of this child arrives until another row has brought them back into the sync.
         if child.is_left_out {
-            return Taken::InProgress;
+            return StepOutcome::InProgress;
         }
         let (turns, is_quick): (&[Turn], bool) =
             match (text(&row.step()["eventKinds"][0]), row.code()) {
@@ -324,11 +324,11 @@ impl Pilot {
                 (_, "long_in_proceedings" | "long_under_section_20") => (&[CareOrder], false),
                 // The step of the child's stage, whose slow steps have rows of their own.
                 (_, "long_without_permanent_home") => (&[], false),
-                _ => return Taken::Unknown,
+                _ => return StepOutcome::Unknown,
             };
         match (is_quick || is_in_reach) && turns.iter().any(|turn| child.take(*turn, today)) {
-            true => Taken::Sent,
-            false => Taken::InProgress,
+            true => StepOutcome::Sent,
+            false => StepOutcome::InProgress,
         }
     }
 }

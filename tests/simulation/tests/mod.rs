@@ -15,7 +15,7 @@ use crate::driver::server::{items, text};
 use crate::fitting;
 use crate::model::generate;
 use crate::model::staff::Person;
-use crate::model::step::{Child, Step, print};
+use crate::model::step::{Child, ScenarioStep, print};
 use crate::model::truth::is_working_day;
 use crate::pilot::tables::Setup;
 use crate::run::{Checks, Simulation};
@@ -27,7 +27,7 @@ fn simulation(council: &str) -> Simulation {
     Simulation { council, on_postgres: false, keeps_going: false }
 }
 
-fn assert_passes(simulation: &Simulation, name: &str, steps: &[Step], checks: Checks) {
+fn assert_passes(simulation: &Simulation, name: &str, steps: &[ScenarioStep], checks: Checks) {
     let played = simulation.play(steps, checks);
     assert!(played.faults.is_empty(), "{name} fails. {}", simulation.shorten(steps, &played));
     assert_eq!(played.steps, steps.len(), "{name} ends early");
@@ -165,7 +165,7 @@ fn a_run_goes_on_after_a_move_to_postgres() {
         .replace("BackUp; Hold(A);", "Hold(A); Restrict(C); MoveDatabase; Unrestrict(C); BackUp;");
     assert_passes(&simulation("law"), "It", &fitting(&rare).unwrap(), Checks::AtTheEnd);
     let mut steps = generate::steps(8, LENGTH);
-    steps.insert(LENGTH / 2, Step::MoveDatabase);
+    steps.insert(LENGTH / 2, ScenarioStep::MoveDatabase);
     assert_passes(&simulation("derby"), "Seed 8", &steps, Checks::AtTheEnd);
 }
 
@@ -253,13 +253,13 @@ async fn each_panel_decides() {
 
 #[test]
 fn seeds_reach_every_kind_of_step_and_turn() {
-    let kind = |step: Step| match step {
-        Step::Life(_, turn) => format!("{turn:?}"),
+    let kind = |step: ScenarioStep| match step {
+        ScenarioStep::Life(_, turn) => format!("{turn:?}"),
         _ => print(&[step]).split('(').next().unwrap().to_owned(),
     };
     let reached: BTreeSet<String> =
         (0..30).flat_map(|seed| generate::steps(seed, 60)).map(kind).collect();
-    let all: BTreeSet<String> = Step::all().into_iter().map(kind).collect();
+    let all: BTreeSet<String> = ScenarioStep::all().into_iter().map(kind).collect();
     // That turn comes by itself, on the birthday.
     assert_eq!(&all - &reached, ["LeavesAsAdult".to_owned()].into());
 }
@@ -267,7 +267,8 @@ fn seeds_reach_every_kind_of_step_and_turn() {
 #[test]
 fn a_failure_shrinks_to_the_steps_that_it_needs() {
     let steps = "Life(B, Enters); Wait(14); Life(A, Enters); Life(A, GoesHome); Book(B); Life(A, Enters); Hear; Life(A, Review)";
-    let fails = |steps: &[Step]| steps.contains(&Step::Life(Child::A, Turn::Review));
+    let fails =
+        |steps: &[ScenarioStep]| steps.contains(&ScenarioStep::Life(Child::A, Turn::Review));
     assert_eq!(
         print(&generate::shrink(fitting(steps).unwrap().into(), fails)),
         "Life(A, Enters); Life(A, Review)"

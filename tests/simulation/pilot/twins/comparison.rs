@@ -8,9 +8,9 @@ use chrono::NaiveDate;
 use crate::pilot::lives::Lives;
 
 /// The only differences that may remain: the field that one way lacks, and the clauses that need it.
-const EXPLAINED: [(Lack, &[&str]); 3] = [
+const EXPLAINED: [(MissingData, &[&str]); 3] = [
     (
-        Lack::DayOfFirstPlan,
+        MissingData::DayOfFirstPlan,
         &[
             "PRACTICE-ADOPTION-PLAN",
             "PRACTICE-FAMILY-FINDING",
@@ -21,12 +21,12 @@ const EXPLAINED: [(Lack, &[&str]); 3] = [
             "DUD-ROUTE-07",
         ],
     ),
-    (Lack::DayOfVersion, &["DUD-ASSESSMENT-02"]),
-    (Lack::NoMatch, &["SOM-EXCEPTION-01", "ENG-ADOPTION-06"]),
+    (MissingData::DayOfVersion, &["DUD-ASSESSMENT-02"]),
+    (MissingData::NoMatch, &["SOM-EXCEPTION-01", "ENG-ADOPTION-06"]),
 ];
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Lack {
+enum MissingData {
     /// The tables lack the day of a plan that the child had on the first day.
     DayOfFirstPlan,
     /// A new version of a plan is not a record in the tables. Both ways have the row, but staff enter the version in another place.
@@ -47,7 +47,7 @@ pub struct Item {
 }
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-enum Way {
+enum FeedKind {
     Sync,
     Ssd,
 }
@@ -55,9 +55,9 @@ enum Way {
 #[derive(Default)]
 pub struct Comparison {
     /// The children and codes under the council's own clauses, by the way that has raised them.
-    raised: BTreeMap<Way, BTreeSet<(String, String)>>,
+    raised: BTreeMap<FeedKind, BTreeSet<(String, String)>>,
     /// What only one way has, with the first day on which it had and the explanation.
-    differences: BTreeMap<(Way, Item), (NaiveDate, Option<Lack>)>,
+    differences: BTreeMap<(FeedKind, Item), (NaiveDate, Option<MissingData>)>,
     pub failure: Option<String>,
 }
 
@@ -65,17 +65,17 @@ impl Item {
     pub const STAGES: &str = "stages";
 
     /// Why the other way does not have it.
-    fn lack(&self, lives: &Lives, other: &BTreeSet<&Self>) -> Option<Lack> {
+    fn lack(&self, lives: &Lives, other: &BTreeSet<&Self>) -> Option<MissingData> {
         let is_beside = |it: &&&Self| {
             (&it.reference, it.list, &it.code) == (&self.reference, self.list, &self.code)
         };
         let due_on = |it: &Self| it.details.split(' ').next().map(str::to_owned);
-        let applies = |lack: Lack| match lack {
-            Lack::DayOfFirstPlan => lives.has_first_day_plan(&self.reference),
-            Lack::DayOfVersion => {
+        let applies = |lack: MissingData| match lack {
+            MissingData::DayOfFirstPlan => lives.has_first_day_plan(&self.reference),
+            MissingData::DayOfVersion => {
                 other.iter().find(is_beside).is_some_and(|it| due_on(it) == due_on(self))
             }
-            Lack::NoMatch => true,
+            MissingData::NoMatch => true,
         };
         let is_named =
             |clauses: &[&str]| self.clauses.iter().any(|it| clauses.contains(&it.as_str()));
@@ -93,7 +93,9 @@ impl Comparison {
         lives: &Lives,
         [synced, imported]: [BTreeSet<&Item>; 2],
     ) {
-        for (way, own, other) in [(Way::Sync, &synced, &imported), (Way::Ssd, &imported, &synced)] {
+        for (way, own, other) in
+            [(FeedKind::Sync, &synced, &imported), (FeedKind::Ssd, &imported, &synced)]
+        {
             let of_policy = own.iter().filter(|it| {
                 it.clauses.iter().any(|id| !id.starts_with("ENG-") && !id.starts_with("PRACTICE-"))
             });
@@ -109,8 +111,8 @@ impl Comparison {
 
     /// The numbers of the policy's rows and tasks that both ways, only the sync, and only the tables have raised.
     pub fn counts(&self) -> [usize; 3] {
-        let [synced, imported] =
-            [Way::Sync, Way::Ssd].map(|it| self.raised.get(&it).cloned().unwrap_or_default());
+        let [synced, imported] = [FeedKind::Sync, FeedKind::Ssd]
+            .map(|it| self.raised.get(&it).cloned().unwrap_or_default());
         let both = synced.intersection(&imported).count();
         [both, synced.len() - both, imported.len() - both]
     }
@@ -128,7 +130,7 @@ impl fmt::Display for Comparison {
             "SSD tables raise {both} of the policy's {} rows and tasks, and {further} others",
             both + lacking
         )?;
-        let mut explained: BTreeMap<Lack, usize> = BTreeMap::new();
+        let mut explained: BTreeMap<MissingData, usize> = BTreeMap::new();
         for ((way, item), (since, lack)) in &self.differences {
             let Item { reference, list, code, clauses, details } = item;
             match lack {
