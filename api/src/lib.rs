@@ -10,6 +10,5 @@ pub mod routes;
 #[cfg(test)]
 mod sample;
 mod server;
-pub mod stories;
 
 pub use paths::*;

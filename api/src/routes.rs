@@ -1,5 +1,7 @@
 //! Registers every route. The API description is generated from the same list.
 
+use std::sync::LazyLock;
+
 use permanence_case_file as case_file;
 use permanence_cases as cases;
 use permanence_drift as drift;
@@ -7,10 +9,14 @@ use permanence_events as events;
 use permanence_http::{Routes, auth, health};
 use permanence_imports as imports;
 use permanence_panel as panel;
+use permanence_play::stories::Api;
 use permanence_policy as policy;
 use permanence_reports as reports;
 
-/// Registers every route.
+/// The operations of these routes, for running stories. They are read from the API description on first use.
+pub static API: LazyLock<Api> = LazyLock::new(|| Api::new(configure));
+
+/// Registers every route, with the recorded requests as their examples.
 pub fn configure(routes: &mut Routes) {
     routes.configure(with_templates).describe(crate::examples::add_requests);
 }

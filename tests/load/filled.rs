@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::process::{Child, Command};
 use std::time::{Duration, Instant};
 
-use permanence_api::returns::invented::{InventOptions, invent};
+use permanence_play::invented::{InventOptions, invent};
 use reqwest::Client;
 use reqwest::multipart::Form;
 use serde_json::Value;

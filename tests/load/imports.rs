@@ -28,7 +28,7 @@ use std::sync::atomic::{AtomicBool, Ordering};
 use std::time::{Duration, Instant};
 
 use filled::{Service, database, invented, number, option, start};
-use permanence_api::returns::invented::InventOptions;
+use permanence_play::invented::InventOptions;
 use serde_json::json;
 
 /// Creates cases one after another until `ends` is set, and returns the response time of each.

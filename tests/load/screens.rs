@@ -23,7 +23,7 @@ mod filled;
 use std::time::{Duration, Instant};
 
 use filled::{Service, database, invented, number, option, program, start, start_with};
-use permanence_api::returns::invented::InventOptions;
+use permanence_play::invented::InventOptions;
 use reqwest::Method;
 use serde_json::{Value, json};
 

@@ -88,7 +88,7 @@ fn copy(options: &BackupOptions, config: &Config, out: &mut impl Write) -> Resul
     if matches!(database.try_exists(), Ok(false)) {
         return Err(Location::Sqlite(database).missing().into());
     }
-    // Without a slash at its end, which would put the unfinished backup inside the folder.
+    // The path must not end in a slash, or the unfinished backup would be put inside the folder.
     let path = options.folder.components().collect::<PathBuf>();
     let Some(keep) = options.keep else {
         write_backup(&database, &path, encryption, config, out)?;
@@ -120,7 +120,7 @@ fn write_backup(
         let kind = if encryption.is_some() { "file" } else { "folder" };
         return Err(format!("{} exists; a backup needs a new {kind}", target.display()).into());
     }
-    // An interrupted backup does not get the name of a complete one.
+    // The backup is written under another name first, so that an interrupted backup does not look complete.
     let unfinished = unfinished(target);
     drop(copies::Unfinished(unfinished.clone()));
     let _unfinished = copies::Unfinished(unfinished.clone());
@@ -169,7 +169,7 @@ fn note_success(database: &Path, backup: &Path, config: &Config) -> Result<(), F
         permanence_service::data_files::create_folder(&folder)?;
         let mut note = tempfile::NamedTempFile::new_in(&folder)?;
         let backup = std::path::absolute(backup)?;
-        // On a full disk the time alone is kept.
+        // On a full disk this write fails, and the file's modification time still shows when the backup was made.
         drop(write!(note, "{}", backup.parent().unwrap_or(&backup).display()));
         note.persist(&file)?;
         private::give_to_owner_of(database, &file)
@@ -187,14 +187,14 @@ fn note_success(database: &Path, backup: &Path, config: &Config) -> Result<(), F
 fn write_folder(database: &Path, config: &Config, folder: &Path) -> Result<(), Failure> {
     private::create_folder(&folder.join(READS))?;
     verify::add_checkpoints(database, folder)?;
-    // The server can remove a journal whose lines are in the database. An open file stays complete.
+    // The server may remove a journal during the copy, once its lines are in the database. A file that is open stays readable.
     let before = journals(&config.database.reads_folder())?;
     let copy = folder.join(DATABASE);
     copies::copy(database, &copy).map_err(|cause| match cause.is_damage() {
         true => explain(DAMAGED, &cause),
         false => explain("backup failed", &cause),
     })?;
-    // SQLite copies some damage, and such a backup must not replace a good one.
+    // SQLite can copy a damaged database without an error, and such a backup must not replace a good one.
     copies::check(&copy).map_err(|cause| explain(DAMAGED, &cause))?;
     let after = journals(&config.database.reads_folder())?;
     for (name, mut journal) in before.into_iter().chain(after) {
@@ -299,7 +299,7 @@ fn file_of(config: &Config) -> Result<PathBuf, Failure> {
     }
 }
 
-/// The files of a read journal, opened.
+/// Opens the files of the read journal, in which the server notes reads before they reach the audit log.
 fn journals(folder: &Path) -> Result<Vec<(std::ffi::OsString, File)>, Failure> {
     let entries = match fs::read_dir(folder) {
         Err(missing) if missing.kind() == ErrorKind::NotFound => return Ok(Vec::new()),
@@ -319,7 +319,8 @@ fn journals(folder: &Path) -> Result<Vec<(std::ffi::OsString, File)>, Failure> {
     Ok(found)
 }
 
-/// Unused names with one ending for what a restore replaces. The id of the process keeps two restores at the same time apart.
+/// Finds unused names, with one common suffix, for the files that a restore replaces. The process id in the suffix keeps two
+/// simultaneous restores apart.
 fn aside(paths: [&Path; 2], mut time: DateTime<Utc>) -> [PathBuf; 2] {
     loop {
         let end = format!("replaced-{}-{}", time.format("%Y%m%dT%H%M%SZ"), std::process::id());
@@ -337,7 +338,7 @@ fn make_private(path: &Path, mode: u32, out: &mut impl Write) -> std::io::Result
         .or_else(|cause| writeln!(out, "Warning: {} keeps its mode: {cause}.", path.display()))
 }
 
-/// Adds the path to the error of a file.
+/// Returns a function that adds a file's path to an I/O error.
 fn at(path: &Path) -> impl Fn(std::io::Error) -> String {
     move |cause| format!("{}: {cause}", path.display())
 }

@@ -173,7 +173,7 @@ async fn unused_teams(
     Ok(warnings)
 }
 
-/// A line for each council on the day from which its own steps are checked.
+/// One line for each council, with the day from which the council's own process steps are checked.
 async fn first_days(
     councils: &Councils,
     store: &Store,

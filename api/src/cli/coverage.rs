@@ -1,22 +1,17 @@
 //! `permanence coverage`: shows how each clause of the loaded councils is implemented, and which ones their stories prove.
 
-mod links;
-mod text;
-
 use std::io::{Write, stderr};
 use std::path::PathBuf;
 
 use clap::{ArgGroup, Args};
-use permanence_core::coverage::{Met, coverage};
-use permanence_core::story::Standing;
-use permanence_core::{ClauseId, CouncilCode};
-use permanence_http::openapi::set;
+use permanence_core::CouncilCode;
+use permanence_play::coverage::{Coverage, Listing};
+use permanence_play::stories::{self, Book, Variation};
 use permanence_service::config::Config;
-use serde_json::{Value, json};
 
 use super::rulebooks::Rulebooks;
 use super::{Failure, hints};
-use crate::stories::{self, Book, Outcome, Report, Variation};
+use crate::routes::API;
 
 /// Options of the command.
 #[derive(Debug, Args)]
@@ -48,34 +43,21 @@ pub struct Options {
     rulebooks: Rulebooks,
 }
 
-struct Covered {
-    council: String,
-    edition: String,
-    clauses: Vec<Met>,
-    /// `None` if no story was to be run.
-    report: Option<Report>,
-}
-
-/// The numbers of clauses of kind `rule` that are enforced, only answer, and are not proved.
-type Figures = [usize; 3];
-
 /// Writes the coverage of the latest edition of each council.
 ///
 /// # Errors
 ///
 /// If a clause is not implemented, its link names an unknown operation of the API, or a story fails.
 pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(), Failure> {
-    let covered = covered(options, config)?;
-    let unmet = links::unmet(&covered);
+    let coverage = coverage(options, config)?;
     if options.json {
-        let councils: Vec<Value> = covered.iter().map(Covered::to_json).collect();
-        serde_json::to_writer_pretty(&mut *out, &json!({ "councils": councils, "unmet": unmet }))?;
+        serde_json::to_writer_pretty(&mut *out, &coverage.to_json())?;
         writeln!(out)?;
     } else {
-        text::write(&covered, &unmet, options, out)?;
+        let is_one_story = options.stories.as_ref().is_some_and(|path| path.is_file());
+        coverage.write(Listing { every_clause: options.clauses, is_one_story }, out)?;
     }
-    let outcomes = covered.iter().flat_map(Covered::outcomes);
-    match (unmet.len(), outcomes.filter(|outcome| outcome.failure.is_some()).count()) {
+    match (coverage.clauses_not_implemented(), coverage.failed_stories()) {
         (0, 0) => Ok(()),
         (0, 1) => Err("1 story fails".into()),
         (0, count) => Err(format!("{count} stories fail").into()),
@@ -83,7 +65,7 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
     }
 }
 
-fn covered(options: &Options, config: &Config) -> Result<Vec<Covered>, Failure> {
+fn coverage(options: &Options, config: &Config) -> Result<Coverage, Failure> {
     let councils = options.rulebooks.at_least_one(config)?;
     let mut books: Vec<Book> = Vec::new();
     for council in councils.iter() {
@@ -105,59 +87,9 @@ fn covered(options: &Options, config: &Config) -> Result<Vec<Covered>, Failure> 
     let chosen = options.variations.as_deref().unwrap_or(&[Variation::Moved]);
     let reports = match options.no_stories {
         true => Vec::new(),
-        false => stories::run_varied(&books, options.verbose, &|_, it| {
+        false => stories::run_with_variations(&API, &books, options.verbose, &|_, it| {
             chosen.is_empty() || chosen.contains(&it)
         })?,
     };
-    let mut reports = reports.into_iter();
-    let covered = books.iter().filter_map(|book| {
-        let report = reports.next();
-        let policy = book.council.policy().editions().last()?;
-        Some(Covered {
-            council: book.council.code().to_string(),
-            edition: policy.rulebook.edition.id.clone(),
-            clauses: coverage(policy),
-            report,
-        })
-    });
-    Ok(covered.collect())
-}
-
-impl Covered {
-    fn outcomes(&self) -> &[Outcome] {
-        self.report.as_ref().map(|report| report.outcomes.as_slice()).unwrap_or_default()
-    }
-
-    fn standing(&self, clause: &ClauseId) -> Option<&Standing> {
-        self.report.as_ref()?.standings.get(clause)
-    }
-
-    fn to_json(&self) -> Value {
-        let mut council =
-            json!({ "council": self.council, "edition": self.edition, "clauses": self.clauses });
-        if let Some(report) = &self.report {
-            let [enforced, only_answers, not_proved] = figures(&[self]);
-            let story = |it: &Outcome| json!({ "story": it.story, "failure": it.failure, "warning": it.warning });
-            set(&mut council, "enforced", json!(enforced));
-            set(&mut council, "onlyAnswers", json!(only_answers));
-            set(&mut council, "notProved", json!(not_proved));
-            set(&mut council, "proofs", json!(report.standings));
-            set(&mut council, "stories", report.outcomes.iter().map(story).collect());
-        }
-        council
-    }
-}
-
-fn figures(covered: &[&Covered]) -> Figures {
-    let [mut enforced, mut only_answers, mut not_proved]: Figures = [0; 3];
-    for report in covered.iter().filter_map(|it| it.report.as_ref()) {
-        for standing in report.standings.values() {
-            match standing {
-                Standing::Enforced { .. } => enforced += 1,
-                Standing::OnlyAnswers { .. } => only_answers += 1,
-                Standing::NotProved { .. } => not_proved += 1,
-            }
-        }
-    }
-    [enforced, only_answers, not_proved]
+    Ok(Coverage::new(&API, &books, reports))
 }

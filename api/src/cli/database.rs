@@ -88,12 +88,12 @@ pub fn move_to(url: &str, config: &Config, out: &mut impl Write) -> Result<(), F
     say_what_is_left(&file, config, out)
 }
 
-/// The store's hints name the server's settings, which still describe SQLite.
+/// Adapts an error about the target database. The store's hints name the server's settings, which still describe SQLite.
 fn about_target(message: &str) -> String {
     message.replace("`database.migration_url`", "--to").replace("`database.url`", "--to")
 }
 
-/// Returns the source, which is still locked.
+/// Copies the SQLite file into the target database. Returns the source, which is still locked.
 fn copy(file: &Path, url: &str, config: &Config, out: &mut impl Write) -> Result<Source, Failure> {
     drop(Source::lock(file)?);
     writeln!(out, "Verifying {} ...", file.display())?;

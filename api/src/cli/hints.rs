@@ -1,4 +1,4 @@
-//! What to type next, for the errors that several commands share.
+//! Hints for the errors that several commands share. Each hint says what to type next.
 
 use std::io::{self, ErrorKind};
 use std::path::Path;
@@ -57,7 +57,7 @@ pub(super) fn no_council(
     }
 }
 
-/// For a `--council` that is not among `councils`.
+/// The error for a `--council` that is not among `councils`.
 pub(super) fn unknown_council(councils: &Councils) -> String {
     let codes = councils.iter().map(|council| council.code().as_str()).join(", ");
     format!("--council: no council with this code is loaded; choose one of: {codes}")

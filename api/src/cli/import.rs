@@ -15,7 +15,7 @@ use permanence_returns::report::Rule;
 use serde_json::Value;
 
 use super::Failure;
-use super::remote::{Content, FileToSend, Remote};
+use permanence_play::remote::{Content, FileToSend, Remote};
 
 /// Maximum number of issues printed; the others are only counted.
 const MAX_SHOWN: usize = 20;
@@ -120,7 +120,7 @@ pub fn run(options: &Options, out: &mut impl Write) -> Result<(), Failure> {
         }
         let id = import.get("id").and_then(Value::as_str).unwrap_or_default();
         let path = format!("/v1/councils/{}/imports/{id}/issues", options.council);
-        let mut lines = Lines::default();
+        let mut lines = IssueLines::default();
         let query = "limit=200&severity=error&severity=warning";
         for query in [query, &format!("limit=200&rule={}", PRINTED_NOTICES.join("&rule="))] {
             remote.each(&path, query, |issue| lines.add(issue)).await?;
@@ -147,19 +147,20 @@ pub fn run(options: &Options, out: &mut impl Write) -> Result<(), Failure> {
     })
 }
 
+/// Collects the issues of an import, to print the first of them and count the rest.
 #[derive(Debug, Default)]
-struct Lines {
+struct IssueLines {
     /// The issues about a whole table or import. They explain many others, so they all come first.
     general: Vec<Value>,
     shown: Vec<Value>,
     more: usize,
     shortfall: Shortfall,
-    /// The numbers of errors and of warnings that the caller may see, and of the others.
+    /// The numbers of errors and of warnings that the caller may see. Issues of restricted cases are counted apart.
     listed: [usize; 2],
     hidden: [usize; 2],
 }
 
-impl Lines {
+impl IssueLines {
     fn add(&mut self, issue: Value) {
         let text = |name: &str| issue.get(name).and_then(Value::as_str).unwrap_or_default();
         let is = |name: &str, wanted: &str| text(name) == wanted;
@@ -214,7 +215,7 @@ pub(super) fn take_mapping(path: &Path, files: &mut Vec<FileToSend>) -> Result<S
     files.retain(
         |file| !matches!(&file.content, Content::File(it) if it.canonicalize().ok() == own),
     );
-    Ok(text.trim_start_matches('\u{feff}').to_owned())
+    Ok(encoding_rs::UTF_8.decode_with_bom_removal(text.as_bytes()).0.into_owned())
 }
 
 fn year(text: &str) -> Result<String, NoCollectionYear> {
@@ -286,7 +287,7 @@ fn is_return(path: &Path) -> bool {
             .is_some_and(|end| kinds.iter().any(|kind| end.eq_ignore_ascii_case(kind)))
 }
 
-fn report(import: &Value, lines: &Lines, out: &mut impl Write) -> Result<(), Failure> {
+fn report(import: &Value, lines: &IssueLines, out: &mut impl Write) -> Result<(), Failure> {
     let result = import.get("result").cloned().unwrap_or_default();
     writeln!(out, "{}", Summary::of_response(result)?)?;
     for issue in lines.general.iter().chain(&lines.shown) {

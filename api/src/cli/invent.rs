@@ -6,12 +6,9 @@ use std::path::{Path, PathBuf};
 
 use chrono::NaiveDate;
 use clap::Args;
-use permanence_core::care;
-use permanence_core::code::camel;
 use permanence_host::batch::Child;
 use permanence_host::plugins::Council;
-use permanence_returns::SourceFile;
-use permanence_returns::invented::{InventOptions, invent, like_england, well_run};
+use permanence_play::invented::{InventOptions, facts_of_children, like_england, well_run};
 use permanence_service::config::Config;
 use serde_json::{Map, Value};
 
@@ -54,9 +51,9 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
         None => config.clock()?.today(),
     };
     if let Some(folder) = &options.files {
-        let wanted =
+        let invent =
             InventOptions { seed: options.seed, ..InventOptions::new(options.children, as_of) };
-        return write_council(&wanted, options.england, folder, out);
+        return write_council(&invent, options.england, folder, out);
     }
     let councils = options.rulebooks.at_least_one(config)?;
     let mut out = BufWriter::new(out);
@@ -65,9 +62,9 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
     let mut left = options.children;
     let mut seed = options.seed;
     while left > 0 {
-        let wanted =
+        let invent =
             InventOptions { seed, ..InventOptions::new(left.clamp(24, BATCH_SIZE), as_of) };
-        let children = facts(&wanted)?;
+        let children = facts_of_children(&invent)?;
         if children.is_empty() {
             return Err("no children were generated".into());
         }
@@ -80,7 +77,7 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
                 council: council.code().clone(),
                 as_of: Some(as_of),
                 edition: None,
-                facts: known(council, as_of, facts),
+                facts: in_dictionary(council, as_of, facts),
             };
             serde_json::to_writer(&mut out, &child)?;
             writeln!(out)?;
@@ -93,12 +90,12 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
 }
 
 fn write_council(
-    wanted: &InventOptions,
+    invent: &InventOptions,
     is_like_england: bool,
     folder: &Path,
     out: &mut impl Write,
 ) -> Result<(), Failure> {
-    if wanted.children > MAX_IN_COUNCIL {
+    if invent.children > MAX_IN_COUNCIL {
         return Err(format!("with --files, --children must be at most {MAX_IN_COUNCIL}").into());
     }
     let failed = |error: std::io::Error| format!("cannot write to {}: {error}", folder.display());
@@ -108,13 +105,13 @@ fn write_council(
         return Err(format!("--files: the folder {} is not empty", folder.display()).into());
     }
     let (files, lines): (_, Vec<String>) = if is_like_england {
-        let council = like_england(wanted);
+        let council = like_england(invent);
         (
             council.files,
             council.drifting.iter().map(|(child, kind)| format!("{child},{kind},")).collect(),
         )
     } else {
-        let council = well_run(wanted);
+        let council = well_run(invent);
         let lines = council
             .overdue
             .iter()
@@ -128,40 +125,12 @@ fn write_council(
     Ok(())
 }
 
-/// The facts of invented children, from their returns and the additional facts.
-fn facts(wanted: &InventOptions) -> std::io::Result<Vec<(String, Map<String, Value>)>> {
-    let invented = invent(wanted);
-    let files: Vec<SourceFile<'_>> = invented
-        .files
-        .iter()
-        .map(|file| SourceFile {
-            name: &file.name,
-            content: file.text.as_bytes().into(),
-            year: Some(file.year),
-        })
-        .collect();
-    let read = permanence_returns::read(&files, wanted.as_of)?;
-    let mut children: Vec<(String, Map<String, Value>)> = invented
-        .planted
-        .iter()
-        .filter_map(|planted| {
-            let child = read.children.get(&planted.child)?;
-            let facts = care::facts(&child.history, wanted.as_of).to_json();
-            Some((planted.child.clone(), facts))
-        })
-        .collect();
-    for other in invented.facts {
-        if let Some((_, facts)) =
-            children.iter_mut().find(|(reference, _)| *reference == other.child)
-        {
-            facts.extend(other.facts.into_iter().map(|(name, value)| (camel(&name), value)));
-        }
-    }
-    Ok(children)
-}
-
 /// Keeps the facts that are in the council's dictionary.
-fn known(council: &Council, as_of: NaiveDate, mut facts: Map<String, Value>) -> Map<String, Value> {
+fn in_dictionary(
+    council: &Council,
+    as_of: NaiveDate,
+    mut facts: Map<String, Value>,
+) -> Map<String, Value> {
     if let Some(policy) = council.policy().on(as_of) {
         facts.retain(|name, _| policy.dictionary().by_wire_name(name).is_some());
     }

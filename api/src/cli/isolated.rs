@@ -16,13 +16,13 @@ use super::Failure;
 
 const MAX_BYTES: u64 = 256 << 20;
 const WORKBOOK_SECONDS: u64 = 120;
-/// A reader waits for all papers of a pack.
+/// This is short, because a user waits for all papers of a pack.
 const PAPER_SECONDS: u64 = 20;
 
 /// The exit code after a panic.
 const PANIC: i32 = 101;
 
-/// Only one of these runs at a time.
+/// Converts a workbook in a child process. Only one conversion runs at a time.
 pub(super) fn convert_in_child(workbook: File, rows: File) -> io::Result<Conversion> {
     static RUNNING: Mutex<()> = Mutex::new(());
     let _turn = RUNNING.lock().unwrap_or_else(PoisonError::into_inner);

@@ -1,4 +1,4 @@
-//! `permanence jobs`: performs scheduled tasks. Run it daily or hourly, on any number of machines.
+//! `permanence jobs`: runs the scheduled jobs. Run it daily or hourly, on any number of machines.
 
 use std::io::Write;
 
@@ -107,7 +107,8 @@ async fn mail(state: &AppState, code: &CouncilCode, out: &mut impl Write) -> Res
     state.config.mail.check(state.config.is_development())?;
     Mailer::new(&state.config.mail)?;
     let (mut accepted, mut refused, mut last) = (0, 0, jobs::Sent::default());
-    // Mail ends tasks, after which others can be due. So a round follows, and the next run has nothing left to write.
+    // Sending mail completes tasks, which can make other tasks due. So jobs and mail repeat, and the next run has nothing left
+    // to do.
     for round in 0..MAIL_ROUNDS {
         last = jobs::send_mail(&state.services, code).await?;
         (accepted, refused) = (accepted + last.accepted, refused + last.refused);

@@ -1,4 +1,5 @@
-//! The checks for lost data that other commands make.
+//! Checks that several commands make before they use a database: that it has not gone missing, and that a restore has not
+//! brought back data that the destruction log lists as removed.
 
 use std::path::Path;
 
@@ -26,7 +27,7 @@ pub(super) fn require_database(url: &str) -> Result<(), Failure> {
     Ok(())
 }
 
-/// The message for reasons not to start.
+/// The error that lists the reasons why the server does not start.
 fn refusal(folder: &Path, problems: &[String]) -> String {
     format!(
         "the database does not agree with its destruction log in {}, so it may be older, and removed data may be back:\n{}\nAfter a \
@@ -45,7 +46,7 @@ pub(super) fn refuse_missing_database(config: &Config, url: &str) -> Result<(), 
     if matches!(Location::parse(url)?, Location::Sqlite(file) if has_moved(&file).is_some()) {
         return require_database(url);
     }
-    let Some(sign) = log.or_else(|| in_use::signs(config).next()) else { return Ok(()) };
+    let Some(sign) = log.or_else(|| in_use::markers(config).next()) else { return Ok(()) };
     if !runtime()?.block_on(contents::is_missing(url))? {
         return Ok(());
     }
@@ -53,7 +54,8 @@ pub(super) fn refuse_missing_database(config: &Config, url: &str) -> Result<(), 
     Err(format!("{missing}. But {} shows that there was a database", sign.display()).into())
 }
 
-/// Applies whatever protects before the first request, and fails if removed data may be back, unless it is to `repair` that.
+/// Runs before the first request. It applies the entries of the destruction log that protect records, such as holds. It fails
+/// if removed data may be back, unless the server starts with `--repair`.
 pub(super) async fn before_serving(services: &Services, repair: bool) -> Result<(), Failure> {
     let Some(folder) = &services.checkpoints else { return Ok(()) };
     let mut problems = Vec::new();
@@ -74,7 +76,8 @@ pub(super) async fn before_serving(services: &Services, repair: bool) -> Result<
     Ok(())
 }
 
-/// Call it also after the last request: the next start could take a copy that the server has not seen for a lost past.
+/// Compares the database with the destruction log. Call it also after the last request: otherwise the next start could mistake
+/// entries from a copy of the server for entries that the database has lost.
 pub(super) async fn check_logs(services: &Services) {
     for council in services.latest().councils.iter() {
         watch::check(services, council.code()).await;
@@ -124,7 +127,8 @@ pub(super) async fn compare(
     }
 }
 
-/// Fails if an entry of the destruction log waits for a decision. Once the database is elsewhere, the log could not tell whose it is.
+/// Fails if an entry of the destruction log waits for an operator's decision. After the database has moved, the log could not
+/// tell which database the entry came from.
 pub(super) async fn require_nothing_waiting(config: &Config, store: &Store) -> Result<(), Failure> {
     notice_recovery(store).await?;
     compare(config, store, true, &mut Vec::new()).await?;
@@ -141,7 +145,7 @@ pub(super) async fn require_nothing_waiting(config: &Config, store: &Store) -> R
     Ok(())
 }
 
-/// Drops the checkpoints that a copy has added to the server's folder, and returns their number.
+/// Drops the checkpoints that a copy of the server has added to this server's folder, and returns their number.
 pub(super) async fn drop_those_of_copies(
     config: &Config,
     store: &Store,

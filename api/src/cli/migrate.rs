@@ -94,7 +94,7 @@ fn panels_without_chair(config: &Config) -> Result<Vec<String>, Failure> {
     })
 }
 
-/// Keeps a copy from migrating the live database, whose `migration_url` it may still have.
+/// Keeps a copy of an installation from migrating the live database, whose `migration_url` the copy may still have.
 pub(super) fn refuse_other_database(config: &Config) -> Result<(), Failure> {
     let digest = |url: &str| Ok::<_, Failure>(Location::parse(url)?.digest()?);
     if config.copy && digest(&config.database.url)? != digest(config.database.url_for_migrations())?

@@ -19,7 +19,6 @@ pub mod openapi;
 pub mod plugin;
 mod redactions;
 mod reload;
-mod remote;
 pub mod report;
 pub mod rulebook;
 pub(crate) mod rulebooks;

@@ -97,7 +97,8 @@ pub(crate) fn run(options: &Options, config: &Config, out: &mut impl Write) -> R
     })
 }
 
-/// Applies whatever protects, and fails while a removal waits.
+/// Applies the entries of the destruction log that protect records, such as holds. It fails while a removal waits for a
+/// decision.
 async fn apply(
     logs: &mut Logs<'_>,
     accepted: &[RedactionId],
@@ -138,6 +139,7 @@ fn now() -> DateTime<Utc> {
     Moment::new(Clock::System.now()).utc()
 }
 
+/// Where the entries of a destruction log are read from.
 enum Source {
     /// The server's own folder.
     Own(PathBuf),

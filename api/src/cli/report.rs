@@ -1,4 +1,7 @@
 //! `permanence report`: writes the weekly list from a council's files, without a server.
+//!
+//! The command imports the files into a temporary database (`work`), takes over what people typed into earlier reports
+//! (`earlier`, `typed`), and writes a workbook, a CSV file (`sheets`) or a page (`page`).
 
 mod answers;
 mod earlier;
@@ -35,7 +38,7 @@ use permanence_returns::{PlanReading, PlanText, is_majority, is_many};
 use permanence_service::config::Config;
 use tempfile::NamedTempFile;
 
-use self::typed::{Dropped, Typed};
+use self::typed::{DroppedValue, TypedValues};
 use super::Failure;
 use super::rulebooks::Rulebooks;
 
@@ -105,19 +108,20 @@ enum Format {
     Csv,
 }
 
+/// Everything that the output files show.
 struct Report {
-    /// The edition of the day of the list.
+    /// The edition of the policy that is in force on the day of the list.
     policy: Policy,
     lists: Weekly,
-    /// `None` under the law alone, unless a name is given.
+    /// The council's name for the title. `None` under the law alone, unless `--council-name` gives one.
     council: Option<String>,
     names: Option<NameStyle>,
     earlier: Option<Snapshot>,
-    typed: Typed,
-    /// Those of `typed`.
+    typed: TypedValues,
+    /// The notes and accepted delays from `typed`.
     notes: Notes,
     delays: Vec<Delay>,
-    /// The number of typed values that the page of `--since` lacks.
+    /// The number of typed values that were left out of the earlier report, because it is an HTML page.
     withheld: usize,
     plans: Vec<PlanText>,
     /// The errors and warnings of the import: those about whole files, then the errors, then the warnings.
@@ -135,7 +139,7 @@ struct Problem {
 /// Reads the files and writes the report.
 pub fn run(options: &Options, config: Config, out: &mut impl Write) -> Result<(), Failure> {
     for output in &options.out {
-        // Find out before the work that it cannot be saved.
+        // Fail before the work, and not after it, if the output cannot be saved.
         tempfile::tempfile_in(output.folder()).map_err(|cause| output.unwritable(&cause))?;
     }
     refuse_open_files(&options.out)?;
@@ -213,7 +217,7 @@ fn refuse_open_files(outputs: &[Output]) -> Result<(), String> {
     ))
 }
 
-/// The children of each cause, in one line.
+/// One line that counts the changes since the earlier report, by their cause.
 fn news(changes: &Changes<'_>) -> String {
     let mut causes = changes.by_cause().map(|(cause, all)| {
         let more = if all.len() > MAX_SHOWN { ", ..." } else { "" };
@@ -254,16 +258,16 @@ impl Report {
         }
     }
 
-    /// A sentence for each typed value that is not carried on.
+    /// A sentence for each typed value of an earlier report that this report does not take over.
     fn not_carried(&self) -> impl Iterator<Item = String> {
-        self.typed.dropped.iter().map(Dropped::sentence)
+        self.typed.dropped.iter().map(DroppedValue::sentence)
     }
 
     fn child(&self, reference: &str) -> Option<&Entry> {
         self.lists.children().find(|it| it.case.reference == reference)
     }
 
-    /// Empty unless names were asked for.
+    /// The cell with a child's name. It is empty without `--names`.
     fn name_of(&self, child: Option<&Entry>) -> Cell {
         self.names.zip(child).and_then(|(style, it)| style.of(it)).as_ref().into()
     }
@@ -292,7 +296,7 @@ impl Report {
     /// What a reader must know before trusting the list.
     fn warnings(&self) -> Vec<String> {
         let errors = self.problems.iter().filter(|it| it.issue.severity == "error").count();
-        // A warning about one row changes little, and the last pages count it.
+        // A warning about a single row changes little, so it is only counted on the last pages.
         let needs_analyst = errors > 0 || self.problems.iter().any(Problem::is_about_file);
         let faulty = needs_analyst.then(|| {
             format!(

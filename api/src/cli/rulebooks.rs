@@ -56,7 +56,7 @@ impl Rulebooks {
         Err(refused.join("\n").into())
     }
 
-    /// The same, for a command that cannot work without a council.
+    /// Like [`Self::councils`], for a command that cannot work without a council.
     pub fn at_least_one(&self, config: &Config) -> Result<Councils, Failure> {
         let councils = self.councils(config)?;
         if councils.is_empty() {

@@ -1,39 +1,33 @@
-//! `permanence sandbox`: a server with one small council, for the tests of other projects.
+//! `permanence sandbox`: starts a server with one invented council, for the tests of other projects. `permanence_play::sandbox`
+//! does the work.
 //!
-//! It begins with the built-in configuration and reads no other, so it cannot learn of an installation's database, folders or
-//! mail server.
-
-mod connection_file;
-mod controls;
-mod england;
-mod instance;
-mod records;
-mod routes;
-mod screens;
-mod staff;
-mod tokens;
-mod work;
+//! The command begins with the built-in configuration and reads no other, so it cannot learn of an installation's database,
+//! folders or mail server.
 
 use std::io::Write;
-use std::net::{IpAddr, Ipv4Addr, TcpListener};
+use std::net::{IpAddr, TcpListener};
 use std::path::{Path, PathBuf};
 use std::sync::Arc;
 
-use actix_web::web::Data;
 use chrono::{DateTime, Datelike as _, Utc};
 use clap::Args;
 use permanence_core::CouncilCode;
 use permanence_host::plugins::Council;
-use permanence_http::server::{Extras, build_extended_server};
+use permanence_play::sandbox::{self, ConnectionFile, ENGLAND_CHILDREN, Program, Settings};
 use permanence_service::config::{Config, Cors};
 
-use self::connection_file::ConnectionFile;
-use self::controls::Sandbox;
-use self::instance::Setup;
-use self::routes::SandboxView;
-use self::screens::Screens;
 use super::rulebooks::Rulebooks;
 use super::{Failure, hints};
+use crate::jobs::background::finish_requests;
+use crate::{jobs, routes};
+
+const PROGRAM: Program = Program {
+    routes: routes::configure,
+    run_jobs: |services| {
+        Box::pin(async move { jobs::run(services, services.today(), None).await.map(drop) })
+    },
+    finish_requests: |services| Ok(Box::pin(finish_requests(services)?)),
+};
 
 /// Options of the command.
 #[derive(Debug, Args)]
@@ -80,7 +74,7 @@ pub(super) struct Options {
 
 impl Options {
     fn children(&self) -> u32 {
-        self.children.unwrap_or(if self.england { england::CHILDREN } else { 24 })
+        self.children.unwrap_or(if self.england { ENGLAND_CHILDREN } else { 24 })
     }
 }
 
@@ -115,53 +109,25 @@ pub(super) fn run(
     })?;
     let council = council(options, &config)?;
     let folder = permanence_os::temporary_folder("sandbox")?;
-    let setup = Setup::new(config, council, folder.path(), options)?;
+    let settings = Settings {
+        config,
+        council,
+        folder: folder.path().to_owned(),
+        start: options.now,
+        children: options.children(),
+        seed: options.seed,
+        is_like_england: options.england,
+        with_work: options.with_work,
+        delivers_webhooks: options.webhooks,
+        screens: options.screens.clone(),
+    };
     system.block_on(async {
         tokio::select! {
             biased;
             _ = stop => Ok(()),
-            served = serve(options, setup, listener, file, out) => served,
+            served = sandbox::serve(PROGRAM, settings, listener, file, out) => served,
         }
     })
-}
-
-async fn serve(
-    options: &Options,
-    setup: Setup,
-    listener: TcpListener,
-    file: ConnectionFile,
-    out: &mut impl Write,
-) -> Result<(), Failure> {
-    let screens = Screens::find(options.screens.as_deref())?;
-    let snapshot = records::create(&setup, options).await?;
-    let mut address = listener.local_addr()?;
-    if address.ip().is_unspecified() {
-        address.set_ip(Ipv4Addr::LOCALHOST.into());
-    }
-    let sandbox =
-        Data::new(Sandbox::open(setup, snapshot, format!("http://{address}"), screens).await?);
-    let extras = Extras {
-        routes: routes::configure,
-        data: sandbox.clone(),
-        allows_local_origins: true,
-        pages: screens::configure,
-        metrics: None,
-    };
-    let server =
-        build_extended_server(sandbox.state.clone(), listener, crate::routes::configure, extras)?;
-    let view = SandboxView::of(&sandbox)?;
-    let (SandboxView { url, council, now, .. }, children) = (&view, options.children());
-    let _published = file.publish(&view)?;
-    let screens =
-        sandbox.screens.as_ref().map(|_| format!("Screens: {url}/\n")).unwrap_or_default();
-    writeln!(
-        out,
-        "A sandbox of {council} with {children} invented children, at {now}\n\
-        Address and tokens: {}\nDocumentation: {url}/docs/\n{screens}Press Ctrl-C to stop it and delete its data.",
-        options.file.display()
-    )?;
-    out.flush()?;
-    Ok(server.await?)
 }
 
 fn configuration(options: &Options) -> Result<Config, Failure> {

@@ -55,7 +55,7 @@ pub fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(
     )?)
 }
 
-/// The line of `config check`; none if there is neither a key nor a fault.
+/// The line about secrets in `config check`; `None` if there is neither a key nor a fault.
 pub(super) fn checked(config: &Config, has_database: bool) -> Option<Result<String, Failure>> {
     let outcome = || {
         let keys = SecretKeys::load(&config.secrets)?;

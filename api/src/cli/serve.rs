@@ -32,7 +32,7 @@ pub(super) fn run(
         Mailer::new(&config.mail)?;
     }
     actix_web::rt::System::new().block_on(async {
-        // First, because the signal would end the process while it starts.
+        // Listen first, because SIGHUP would otherwise end the process while it starts.
         let hangup = Reloads::listen()?;
         let listener = TcpListener::bind((config.server.host.as_str(), config.server.port))
             .map_err(StartError::Io)?;
@@ -59,7 +59,7 @@ pub(super) fn run(
         server.await?;
         losses::check_logs(&services).await;
         release_all(&services).await;
-        // The folder may end with this process, as that of a container does.
+        // Move the last reads to the audit log now: in a container, the journal's folder may vanish with this process.
         if let Err(cause) = services.reads.drain(&services.store).await {
             tracing::error!(
                 error = &cause as &dyn std::error::Error,

@@ -46,7 +46,7 @@ pub fn verify(config: &Config, out: &mut impl Write) -> Result<(), Failure> {
     run(&Options::default(), config, out)
 }
 
-/// The same with checkpoints.
+/// Like [`verify`], and also checks the checkpoints that the options name.
 pub(super) fn run(options: &Options, config: &Config, out: &mut impl Write) -> Result<(), Failure> {
     let faults = check(options, config, out)?;
     let mut warnings = Vec::new();
@@ -84,7 +84,7 @@ pub(super) fn restored(
     }
 }
 
-/// Fails if an event or a record is altered, so that a backup with that damage replaces no good one.
+/// Fails if an event or a record is altered, so that a damaged backup does not replace a good one.
 pub(super) fn before_pruning(config: &Config, out: &mut impl Write) -> Result<(), Failure> {
     let mut report = Vec::new();
     match check(&Options::default(), config, &mut report) {
@@ -113,15 +113,15 @@ struct Faults {
 }
 
 fn check(options: &Options, config: &Config, out: &mut impl Write) -> Result<Faults, Failure> {
-    let mut kept = Vec::new();
+    let mut checkpoints = Vec::new();
     for file in &options.checkpoint {
-        kept.extend(read(file)?);
+        checkpoints.extend(read(file)?);
     }
     let earlier = options.continued.as_deref().filter(|file| file.exists()).map(read);
     let earlier = earlier.transpose()?.unwrap_or_default();
-    kept.extend_from_slice(&earlier);
+    checkpoints.extend_from_slice(&earlier);
     with_store(config, async |store| {
-        check_store(options, (&kept, &earlier), config, store, out).await
+        check_store(options, &checkpoints, &earlier, config, store, out).await
     })
 }
 
@@ -131,13 +131,14 @@ pub(super) async fn require_intact(
     store: &Store,
     out: &mut impl Write,
 ) -> Result<(), Failure> {
-    broken(check_store(&Options::default(), (&[], &[]), config, store, out).await?.councils)
+    broken(check_store(&Options::default(), &[], &[], config, store, out).await?.councils)
 }
 
-/// `kept` are all checkpoints to look for, and `earlier` those of them from which to continue.
+/// `checkpoints` are all checkpoints to look for, and `earlier` those of them from which to continue.
 async fn check_store(
     options: &Options,
-    (kept, earlier): (&[Checkpoint], &[Checkpoint]),
+    checkpoints: &[Checkpoint],
+    earlier: &[Checkpoint],
     config: &Config,
     store: &Store,
     out: &mut impl Write,
@@ -145,14 +146,14 @@ async fn check_store(
     let all = async |conn: &mut Conn| audit_councils_to_verify(conn).await;
     let councils = store.read::<_, StoreError, _>(all).await?;
     let mut faults = Faults::default();
-    let named = kept.iter().map(|it| &it.council).filter(|it| !councils.contains(it));
+    let named = checkpoints.iter().map(|it| &it.council).filter(|it| !councils.contains(it));
     for council in named.collect::<BTreeSet<_>>() {
         faults.councils += 1;
         writeln!(out, "{council}: has a checkpoint, but is not in the database")?;
     }
     for council in &councils {
         let mut checkpoints: Vec<_> =
-            kept.iter().filter(|it| it.council == *council).cloned().collect();
+            checkpoints.iter().filter(|it| it.council == *council).cloned().collect();
         if let count @ 1.. =
             losses::drop_those_of_copies(config, store, council, &mut checkpoints).await?
         {
@@ -181,7 +182,7 @@ async fn check_store(
     Ok(faults)
 }
 
-/// What was found in one council. An intact audit log without checkpoints and redactions has one line.
+/// The lines that report on one council. An intact audit log without checkpoints and redactions has one line.
 fn lines(found: &Verified, checkpoints: usize) -> Vec<String> {
     let Verified { chain, continued_from, unmet, records } = found;
     let state = if unmet.is_empty() { "is intact" } else { "agrees only with itself" };

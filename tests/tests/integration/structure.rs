@@ -31,8 +31,8 @@ const SUBJECTS: [&str; 8] =
 /// The crate of a file of the server or of its loader: its folder in `api`, or `src` for the program itself.
 fn server_crate(path: &str) -> Option<&str> {
     let folder = path.strip_prefix("api/")?.split('/').next()?;
-    let is_server =
-        ["src", "host", "store", "service", "http"].contains(&folder) || SUBJECTS.contains(&folder);
+    let is_server = ["src", "play", "host", "store", "service", "http"].contains(&folder)
+        || SUBJECTS.contains(&folder);
     (is_server && path.contains("/src/")).then_some(folder)
 }
 

@@ -18,7 +18,7 @@ const PLAIN: &str = "permanence-plain-backup-";
 
 const CUT: &str = "it is cut short or damaged";
 
-/// The encryption for the recipients of the configuration and these further ones; `None` if there are none.
+/// An encryptor for the public keys in the configuration and those on the command line; `None` if there is no key.
 pub(crate) fn encryption(
     config: &Config,
     keys: &[String],

@@ -22,10 +22,10 @@ const ENCRYPTED: &str = ".age";
 /// The backups of one database in one folder.
 pub(super) struct Series {
     folder: PathBuf,
-    /// Locked, so that two commands take turns.
+    /// The file that lists the backups. It is locked, so that two commands take turns.
     list: File,
     list_path: PathBuf,
-    /// The start of each of its lines. A copy of the data folder has the list too.
+    /// The prefix of this database's lines in the list. A copy of the data folder has the same list, but another prefix.
     owner: String,
     /// Oldest first, including those that failed or are gone.
     backups: Vec<PathBuf>,
@@ -45,7 +45,7 @@ impl Series {
         Ok(Self { folder, list, list_path, owner, backups })
     }
 
-    /// Removes the parts that killed commands have left, which could fill the disk.
+    /// Removes the unfinished backups that killed commands have left, because they could fill the disk.
     pub(super) fn remove_unfinished(&self) -> Result<(), String> {
         self.backups.iter().try_for_each(|backup| remove(&unfinished(backup)))
     }

@@ -34,7 +34,7 @@ fn add(base: &Path, below: &Path, out: &mut impl Write) -> io::Result<()> {
     Ok(())
 }
 
-/// The header of a file, or without a size that of a folder.
+/// The tar header of a file, or of a folder if `size` is `None`.
 fn header(path: &Path, size: Option<u64>, changed: i64) -> io::Result<Header> {
     let mut header = Header::new_ustar();
     header.set_path(path)?;

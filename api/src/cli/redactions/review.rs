@@ -1,4 +1,5 @@
-//! `permanence redactions review`: an operator's decisions on what the database lacks.
+//! `permanence redactions review`: the operator accepts or rejects the entries of the destruction log that the database lacks,
+//! for example after a restore.
 
 use std::io::Write;
 use std::path::PathBuf;
@@ -57,7 +58,7 @@ impl Options {
             || (has_all(&self.reject) && self.is_in_time(entry) && !self.applies(entry))
     }
 
-    /// An entry without a time is in no period.
+    /// Whether an entry is in the period that the options name. An entry without a time is in no period.
     fn is_in_time(&self, entry: &Waiting) -> bool {
         let at = entry.done().0;
         at >= self.from && self.to.is_none_or(|to| at.is_some_and(|at| at < to))
@@ -130,7 +131,7 @@ pub(super) async fn run(
         if !chosen.is_empty() {
             logs.overwrite(&review.council, out).await?;
         }
-        // If the entries were those of a clone, so are the checkpoints.
+        // If the rejected entries came from a clone of the server, so did the checkpoints.
         let was_clone = rejected.iter().any(|(.., is_of_copy)| !is_of_copy);
         let is_explained = |it: &Doubt| was_clone && matches!(it, Doubt::Stranger | Doubt::OldLog);
         if options.accept_loss || (!rejected.is_empty() && review.doubts.iter().all(is_explained)) {
@@ -140,7 +141,7 @@ pub(super) async fn run(
     show(logs, out).await
 }
 
-/// Begins a period, which ends the doubts, and logs the rejections in it.
+/// Begins a new period in the destruction log, which settles the entries in doubt, and logs the rejections in that period.
 async fn conclude(
     options: &Options,
     logs: &mut Logs<'_>,
@@ -149,7 +150,7 @@ async fn conclude(
 ) -> Result<(), Failure> {
     let (store, council) = (logs.store, &review.council);
     let left = logs.review(council).await?;
-    // After a new period, a removal would count as a copy's.
+    // Once a new period has begun, a removal that still waits would be mistaken for the entry of a copy of the server.
     if left.waiting.iter().any(Waiting::stops_start) {
         if options.accept_loss {
             logs.fail(

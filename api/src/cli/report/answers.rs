@@ -1,4 +1,5 @@
-//! Gives the rules what people have typed under "Missing data by child", as an imported table of facts.
+//! People type answers into the workbook's sheet "Missing data by child". This imports those answers as a table of facts, so
+//! that the rules can use them.
 
 use permanence_cases::facts::child::child_of;
 use permanence_core::rulebook::Policy;
@@ -8,7 +9,7 @@ use permanence_pages::Cell;
 use permanence_service::CouncilContext;
 
 use super::Problem;
-use super::typed::{Field, Key, Typed};
+use super::typed::{Field, Key, TypedValues};
 use super::work::import_table;
 use crate::cli::Failure;
 
@@ -16,11 +17,12 @@ use crate::cli::Failure;
 const TABLE: &str = "answers of --since.csv";
 
 /// Drops the answers for which the files now have a value. `lists` computes the lists without any answer.
-pub(super) async fn give_way(
+pub(super) async fn drop_superseded(
     context: &CouncilContext,
-    typed: &mut Typed,
+    typed: &mut TypedValues,
     references: &References,
-    (policy, as_of): (&Policy, chrono::NaiveDate),
+    policy: &Policy,
+    as_of: chrono::NaiveDate,
     lists: impl AsyncFnOnce() -> Result<Weekly, Failure>,
 ) -> Result<(), Failure> {
     let mut known: Vec<(String, String)> = Vec::new();
@@ -42,7 +44,7 @@ pub(super) async fn give_way(
     if known.is_empty() {
         return Ok(());
     }
-    // A value of the files can be too old, or only a bound, and then it is still asked for.
+    // The value in the files can be too old, or only a bound. The list then still asks for the fact, and the answer stays.
     let lists = lists().await?;
     for (reference, fact) in known {
         let asking = lists.lacking(ListKind::MissingData, &fact);
@@ -57,7 +59,7 @@ pub(super) async fn give_way(
 /// Imports the answers for the children in the files, and drops those that are refused. Returns the warnings.
 pub(super) async fn import(
     context: &CouncilContext,
-    typed: &mut Typed,
+    typed: &mut TypedValues,
     references: &References,
 ) -> Result<Vec<Problem>, Failure> {
     let answers = typed.answers().filter(|it| references.id(it.0).is_some());

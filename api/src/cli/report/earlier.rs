@@ -1,4 +1,4 @@
-//! Reads the earlier reports of `--since`, and writes what a page hands to the next report.
+//! Reads the earlier reports that `--since` names. It also writes the data that an HTML report embeds for the next report.
 
 use std::collections::{BTreeSet, HashMap};
 use std::io::Cursor;
@@ -19,7 +19,7 @@ use super::sheets::{ABOUT, AS_OF, DATA_UP_TO, NAMED};
 use super::snapshot::{SNAPSHOT, add_last_rows, of_sheet};
 use super::typed::merge::{Copy, merge};
 use super::typed::strays::OwnTexts;
-use super::typed::{Field, Key, Typed, Value, cells};
+use super::typed::{Field, Key, TypedValues, Value, cells};
 use crate::cli::{Failure, hints};
 
 /// The topics of [`NAMED`], and their headings on a page of version 1.0.
@@ -34,20 +34,21 @@ const OTHER_SPREADSHEETS: [&str; 5] = ["ods", "xls", "xlsb", "xlsm", "numbers"];
 /// Stands for the reason of a delay on a page without names.
 const WITHHELD: &str = "The reason is in an earlier workbook.";
 
-pub(super) struct Earlier {
-    /// That of the newest report.
+/// The earlier reports of `--since`.
+pub(super) struct EarlierReports {
+    /// The snapshot of the newest report.
     pub snapshot: Snapshot,
-    /// That of the report with which the newest was compared.
+    /// The snapshot of the report with which the newest was compared.
     pub before: Option<Snapshot>,
     pub copies: Vec<Copy>,
     pub files: Vec<PathBuf>,
     /// The folders and other spreadsheets that lie among the workbooks.
     pub unread: Vec<PathBuf>,
-    /// The number of typed values that the newest report lacks, because it is a page.
+    /// The number of typed values that the newest report lacks, because it is an HTML page.
     pub withheld: usize,
 }
 
-/// What a page has in its head. A page is passed on, so it hides nothing there that it would not print.
+/// The data in the head of an HTML report. People pass the page on, so this has nothing that the page would not print.
 #[derive(Serialize, Deserialize)]
 struct PageData {
     on: NaiveDate,
@@ -99,8 +100,8 @@ pub(super) fn data(report: &Report) -> serde_json::Result<String> {
     })
 }
 
-/// The newest of some reports, with what was typed into all. A folder stands for its workbooks.
-pub(super) fn read_all(paths: &[PathBuf]) -> Result<Option<Earlier>, Failure> {
+/// Reads the newest of these reports, and what was typed into any of them. A folder stands for its workbooks.
+pub(super) fn read_all(paths: &[PathBuf]) -> Result<Option<EarlierReports>, Failure> {
     let (mut files, mut unread) = (Vec::new(), Vec::new());
     for path in paths {
         let (own, others) =
@@ -109,7 +110,7 @@ pub(super) fn read_all(paths: &[PathBuf]) -> Result<Option<Earlier>, Failure> {
         unread.extend(others);
     }
     unread.retain(|it| !paths.contains(it));
-    let mut all: Vec<Earlier> = files.iter().map(|it| read(it)).try_collect()?;
+    let mut all: Vec<EarlierReports> = files.iter().map(|it| read(it)).try_collect()?;
     let newest = all.iter().position_max_by_key(|it| it.copies.first().map(Copy::age));
     let mut copies = Vec::new();
     for (file, earlier) in files.iter().zip(&mut all) {
@@ -117,10 +118,10 @@ pub(super) fn read_all(paths: &[PathBuf]) -> Result<Option<Earlier>, Failure> {
         copies.extend(earlier.copies.drain(..).map(|it| Copy { name: name.clone(), ..it }));
     }
     let newest = newest.and_then(|at| all.into_iter().nth(at));
-    Ok(newest.map(|it| Earlier { copies, files, unread, ..it }))
+    Ok(newest.map(|it| EarlierReports { copies, files, unread, ..it }))
 }
 
-impl Earlier {
+impl EarlierReports {
     /// Spells each reference as this week's files do.
     pub(super) fn rename(&mut self, current: &impl Fn(&str) -> String) {
         for snapshot in self.before.iter_mut().chain([&mut self.snapshot]) {
@@ -134,7 +135,7 @@ impl Earlier {
         }
     }
 
-    /// The report to compare with. A second report of one day takes the same as the first.
+    /// The snapshot to compare with. A second report on one day compares with the same snapshot as the first.
     pub(super) fn compared(&self, as_of: NaiveDate) -> &Snapshot {
         self.before.as_ref().filter(|_| self.snapshot.on == as_of).unwrap_or(&self.snapshot)
     }
@@ -159,7 +160,7 @@ fn workbooks(folder: &Path) -> Result<(Vec<PathBuf>, Vec<PathBuf>), Failure> {
     Ok((files, others))
 }
 
-fn read(path: &Path) -> Result<Earlier, Failure> {
+fn read(path: &Path) -> Result<EarlierReports, Failure> {
     let bytes = std::fs::read(path).map_err(|cause| {
         let why = hints::if_missing(&cause, "leave out --since for a first report");
         format!("--since: {} cannot be read: {why}", path.display())
@@ -169,8 +170,8 @@ fn read(path: &Path) -> Result<Earlier, Failure> {
 }
 
 /// Refuses to replace a workbook with typed values that this report does not read.
-pub(super) fn keep_notes(out: &Path, earlier: Option<&Earlier>) -> Result<(), Failure> {
-    // A report of these same copies has joined their notes into new lines.
+pub(super) fn keep_notes(out: &Path, earlier: Option<&EarlierReports>) -> Result<(), Failure> {
+    // An earlier run on these same copies has joined their notes into new lines. Those lines count as read too.
     let merged = earlier.map(|it| merge(&it.copies, it.snapshot.on)).unwrap_or_default();
     let joined = merged.values.iter().flat_map(|((child, _), value)| {
         value.text.lines().map(|line| (reference_key(child), line))
@@ -199,7 +200,7 @@ pub(super) fn keep_notes(out: &Path, earlier: Option<&Earlier>) -> Result<(), Fa
     }
 }
 
-fn of_page(bytes: &[u8]) -> Option<Earlier> {
+fn of_page(bytes: &[u8]) -> Option<EarlierReports> {
     let page = std::str::from_utf8(bytes).ok()?;
     let data: PageData = serde_json::from_str(&overview_data(page)?).ok()?;
     let snapshot = data.snapshot.unwrap_or_else(|| {
@@ -213,7 +214,8 @@ fn of_page(bytes: &[u8]) -> Option<Earlier> {
         });
         without_matters(data.on, named)
     });
-    let mut written = Typed { values: data.typed.into_iter().collect(), ..Typed::default() };
+    let mut written =
+        TypedValues { values: data.typed.into_iter().collect(), ..TypedValues::default() };
     data.notes.iter().for_each(|it| written.add_delay(it));
     let copy = Copy {
         on: data.on,
@@ -223,7 +225,7 @@ fn of_page(bytes: &[u8]) -> Option<Earlier> {
         strays: Vec::new(),
         is_workbook: false,
     };
-    Some(Earlier {
+    Some(EarlierReports {
         snapshot,
         before: data.before,
         copies: vec![copy],
@@ -233,7 +235,7 @@ fn of_page(bytes: &[u8]) -> Option<Earlier> {
     })
 }
 
-fn of_workbook(bytes: &[u8]) -> Option<Earlier> {
+fn of_workbook(bytes: &[u8]) -> Option<EarlierReports> {
     let sheets = calamine::Xlsx::new(Cursor::new(bytes)).ok()?.worksheets();
     let sheet = |name: &str| sheets.iter().find(|(own, _)| own == name).map(|(_, it)| it);
     let about = |name: &str| {
@@ -259,7 +261,7 @@ fn of_workbook(bytes: &[u8]) -> Option<Earlier> {
     let figures = figures.and_then(|it| it.try_into().ok());
     let (mut written, before, own) = match sheet(MEMORY) {
         Some(sheet) => memory::read(sheet)?,
-        None => (Typed::default(), None, OwnTexts::default()),
+        None => (TypedValues::default(), None, OwnTexts::default()),
     };
     let (mut rows, mut strays) = (Vec::new(), Vec::new());
     for (name, sheet) in &sheets {
@@ -270,7 +272,7 @@ fn of_workbook(bytes: &[u8]) -> Option<Earlier> {
     if sheet(MEMORY).is_none() {
         rows.iter().filter_map(cells::Row::earlier_delay).for_each(|it| written.add_delay(&it));
     }
-    Some(Earlier {
+    Some(EarlierReports {
         snapshot: Snapshot { figures, known_to, ..snapshot },
         before,
         copies: vec![Copy { on, name: String::new(), written, rows, strays, is_workbook: true }],

@@ -1,4 +1,5 @@
-//! The sheet in which a workbook remembers what the report wrote, and the report before it. Each row is one JSON value.
+//! The sheet in which a workbook stores data for next week's report: the values that this report wrote into the cells for
+//! typing, and the snapshot that it was compared with. Each row is one JSON value.
 
 use calamine::{Data, Range};
 use chrono::NaiveDate;
@@ -9,7 +10,7 @@ use permanence_pages::{Cell, Sheet};
 use serde::{Deserialize, Serialize};
 
 use super::typed::strays::OwnTexts;
-use super::typed::{Dropped, Key, Typed, Value};
+use super::typed::{DroppedValue, Key, TypedValues, Value};
 
 pub(super) const MEMORY: &str = "Remembered";
 pub(super) const MEMORY_HEAD: &str = "Do not edit: --since reads it";
@@ -21,7 +22,7 @@ const DIGESTS: usize = 500;
 #[serde(rename_all = "snake_case")]
 enum Line {
     Typed(Key, Value),
-    Dropped(Dropped),
+    Dropped(DroppedValue),
     Read(NaiveDate, Vec<String>),
     Overtaken(Delay),
     /// The report that this one was compared with, without its children, and whether it has all of them.
@@ -30,9 +31,9 @@ enum Line {
     OwnTexts(Vec<String>),
 }
 
-/// `others` are all other sheets of the workbook.
+/// Builds the sheet. `others` are all other sheets of the workbook.
 pub(super) fn sheet(
-    typed: &Typed,
+    typed: &TypedValues,
     before: Option<&Snapshot>,
     others: &[Sheet],
 ) -> serde_json::Result<Sheet> {
@@ -60,10 +61,10 @@ pub(super) fn sheet(
     })
 }
 
-/// `None` if someone has changed a row.
-pub(super) fn read(sheet: &Range<Data>) -> Option<(Typed, Option<Snapshot>, OwnTexts)> {
+/// Reads the sheet; `None` if someone has changed a row.
+pub(super) fn read(sheet: &Range<Data>) -> Option<(TypedValues, Option<Snapshot>, OwnTexts)> {
     let mut own = OwnTexts::default();
-    let (mut typed, mut before, mut children) = (Typed::default(), None, Vec::new());
+    let (mut typed, mut before, mut children) = (TypedValues::default(), None, Vec::new());
     for cell in sheet.rows().skip(1).filter_map(<[Data]>::first).filter(|it| **it != Data::Empty) {
         match serde_json::from_str(&cell.to_string()).ok()? {
             Line::Typed(key, value) => _ = typed.values.insert(key, value),

@@ -1,4 +1,4 @@
-//! The report as a page: the weekly page, then the files and their problems.
+//! Writes `permanence report` as an HTML page: the weekly page, then the imported files and their problems.
 
 use permanence_core::care::Teller;
 use permanence_core::weekly::long_date;
@@ -38,7 +38,8 @@ pub(super) fn page(report: &Report, weekly: &PageOne<'_>) -> Document {
     page
 }
 
-/// The tables that say who is in care and when they were reviewed, and those of which most rows were not used.
+/// The rows that describe the imported tables. They show the tables of children in care and of reviews, and any table of which
+/// most rows were not used.
 fn files(report: &Report) -> Vec<Vec<Text>> {
     let is_main = |table: Table| {
         let is_like = |main: Table| main.in_source(table.source()) == Some(table);

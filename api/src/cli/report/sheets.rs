@@ -1,4 +1,4 @@
-//! The report as tables, for a workbook or a CSV file.
+//! Writes `permanence report` as tables, for a workbook or a CSV file.
 
 use permanence_core::code::camel;
 use permanence_core::rulebook::Clause;
@@ -36,7 +36,8 @@ pub(super) fn all(report: &Report, page: &PageOne<'_>) -> serde_json::Result<Vec
         let mut sheet = writer.list(name, list, &rows);
         sheet.head.extend(typed::HEAD);
         for (cells, row) in sheet.rows.iter_mut().zip(rows) {
-            // The warnings of a row are one wait. In any other row, only the delay of its first reason can be accepted.
+            // All warnings of a child who waits too long are accepted as one delay. In the other lists, only the first reason
+            // of a row can be accepted.
             let reasons = if name == longest { row.reasons().collect() } else { vec![row.main] };
             cells.extend(typed::cells(report, row.child, &reasons));
         }

@@ -1,4 +1,5 @@
-//! The sheet with the snapshot of a report. People sort, filter and cut the others.
+//! The sheet with a report's snapshot: the state of each child, with which next week's report is compared. It is a sheet of its
+//! own, because people sort, filter and cut the other sheets.
 
 use calamine::{Data, DataType as _, Range};
 use chrono::NaiveDate;
@@ -116,7 +117,7 @@ pub(super) fn add_last_rows(snapshot: &mut Snapshot) {
                 kind,
                 is_long_term,
             }]));
-            // Beside a temporary stay, that home must not count as the present one if the child has left it.
+            // During a temporary stay, the last permanent home must not count as the current one if the child has left it.
             let moved_on = then.placed_on.filter(|on| *on > started_on);
             facts.extend(
                 moved_on.map(|on| since(fact::PLACEMENT_STARTED_ON, on.to_string().into(), on)),

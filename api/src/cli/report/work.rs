@@ -29,12 +29,12 @@ use permanence_service::{Caller, CouncilContext, Creation, Idempotent, ServiceEr
 use permanence_store::Store;
 use serde_json::Value;
 
-use super::earlier::Earlier;
+use super::earlier::EarlierReports;
 use super::typed::merge::merge;
 use super::typed::settle::settle;
 use super::{Options, Problem, Report, answers, first_problems, steps};
-use crate::cli::remote::{Content, FileToSend};
 use crate::cli::{Failure, hints, import};
+use permanence_play::remote::{Content, FileToSend};
 
 /// Number of problems read at a time.
 const PAGE: u16 = 2_000;
@@ -50,7 +50,7 @@ const LAW_ALONE: &str = r#"{
 pub(super) fn compute(
     options: &Options,
     mut config: Config,
-    earlier: Option<Earlier>,
+    earlier: Option<EarlierReports>,
 ) -> Result<Report, Failure> {
     let (councils, council) = council(options, &config)?;
     if options.council.is_none() || !options.rulebooks.files.is_empty() {
@@ -62,7 +62,7 @@ pub(super) fn compute(
     })
 }
 
-/// Works on an empty database. Its folder is removed afterwards, also after an error or a signal.
+/// Runs some work on an empty, temporary database. Its folder is removed afterwards, also after an error or a signal.
 pub(in crate::cli) fn with_temporary_database<T>(
     config: Config,
     councils: Councils,
@@ -130,7 +130,7 @@ pub(in crate::cli) async fn import_and_warn(
     year: Option<CollectionYear>,
 ) -> Result<(), Failure> {
     let Imported { result, problems, .. } =
-        read(context, (paths, None), year, None, Declared::default()).await?;
+        import_files(context, paths, None, year, None, Declared::default()).await?;
     require_children(&result, &problems)?;
     if !problems.is_empty() {
         let lines = first_problems(&problems).join("\n");
@@ -147,9 +147,10 @@ struct Imported {
 }
 
 /// Imports the files under `paths`, apart from earlier reports.
-async fn read(
+async fn import_files(
     context: &CouncilContext,
-    (paths, earlier): (&[PathBuf], Option<&Earlier>),
+    paths: &[PathBuf],
+    earlier: Option<&EarlierReports>,
     year: Option<CollectionYear>,
     mapping: Option<&Path>,
     declared: Declared,
@@ -205,15 +206,16 @@ fn require_children(result: &ImportResult, problems: &[Problem]) -> Result<(), F
 async fn report(
     options: &Options,
     context: &CouncilContext,
-    mut earlier: Option<Earlier>,
+    mut earlier: Option<EarlierReports>,
 ) -> Result<Report, Failure> {
     let as_of = options.as_of.unwrap_or_else(|| context.services.today());
     if earlier.as_ref().is_some_and(|it| it.snapshot.on > as_of) {
         return Err("--since: that report is of a later day than this one".into());
     }
-    let Imported { files, mut result, mut problems, plans } = read(
+    let Imported { files, mut result, mut problems, plans } = import_files(
         context,
-        (&options.paths, earlier.as_ref()),
+        &options.paths,
+        earlier.as_ref(),
         options.year,
         options.mapping.as_deref(),
         Declared { complete: options.complete, store_names: options.names.is_some() },
@@ -222,7 +224,7 @@ async fn report(
     // Last week's report may be among the files. A file with data is never replaced.
     for own in files.iter().filter(|file| options.out.iter().any(|it| is_at(file, &it.path))) {
         let is_own = |name: &str| name.starts_with(&own.name);
-        // Its sheet of missing facts has rows only if someone has filled it in.
+        // In an earlier report, the sheet of missing facts counts as data only if someone has filled it in.
         let has_data =
             |it: &Section| it.table.is_some_and(|table| table != Table::Facts || it.read > 0);
         if result.sections.iter().any(|it| is_own(&it.file) && has_data(it)) {
@@ -245,7 +247,7 @@ async fn report(
         running.iter().map(|it| (it, newest)).chain(overtaken.iter().map(|it| (it, compared)));
     let carried = Carried { earlier: compared, delays: &delays.collect_vec() };
     let compute = async || Ok(weekly_after(context, question.clone(), &references, carried).await?);
-    answers::give_way(context, &mut typed, &references, (&policy, as_of), compute).await?;
+    answers::drop_superseded(context, &mut typed, &references, &policy, as_of, compute).await?;
     problems.extend(answers::import(context, &mut typed, &references).await?);
     let lists = compute().await?;
     settle(&mut typed, &lists);

@@ -11,14 +11,15 @@ use permanence_core::story::Standing;
 use permanence_host::plugins::problem::LoadProblem;
 use permanence_host::plugins::{self, Asked, Council, LibraryConfig, PluginsConfig};
 use permanence_panel::letters::sample::rulebook_errors;
+use permanence_play::stories::{self, Book};
+use permanence_play::trial::errors_of_code;
 use permanence_plugin::build::Compiled;
 
-use super::clauses::{Shown, try_clauses};
-use super::trial::errors_of_code;
+use super::clauses::{Verbosity, try_clauses};
 use super::{counted, listed, read};
 use crate::cli::Failure;
 use crate::cli::rulebooks::library;
-use crate::stories::{self, Book};
+use crate::routes::API;
 
 const LOG_FILTER: &str = "error,permanence_api::plugins::handle=warn";
 
@@ -83,9 +84,9 @@ pub(super) fn prove(
 ) -> Result<(), Failure> {
     let mut warnings: Vec<String> = compiled.warnings.iter().map(ToString::to_string).collect();
     let shown = match (options.quiet, options.details) {
-        (true, _) => Shown::Nothing,
-        (false, false) => Shown::Sentences,
-        (false, true) => Shown::Details,
+        (true, _) => Verbosity::Nothing,
+        (false, false) => Verbosity::Sentences,
+        (false, true) => Verbosity::Details,
     };
     warnings.extend(try_clauses(compiled, shown, out)?);
     warnings.iter().try_for_each(|warning| writeln!(out, "warning: {warning}"))?;
@@ -166,7 +167,7 @@ fn run_stories(book: Book, options: &Options, out: &mut impl Write) -> Result<us
         return Ok(0);
     }
     let lists_unproved = book.only.is_none() && options.details;
-    let Some(report) = stories::run(&[book], options.verbose)?.pop() else { return Ok(0) };
+    let Some(report) = stories::run(&API, &[book], options.verbose)?.pop() else { return Ok(0) };
     for outcome in &report.outcomes {
         write!(out, "{}", outcome.transcript)?;
         outcome.warning.iter().try_for_each(|warning| writeln!(out, "warning: {warning}"))?;

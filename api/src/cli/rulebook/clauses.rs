@@ -9,15 +9,15 @@ use permanence_core::facts::FactType;
 use permanence_core::rulebook::{Clause, Policy, ProcessStep, Rule};
 use permanence_core::vocabulary::Supplier;
 use permanence_core::{Code, FactName};
+use permanence_play::trial::{Trial, is_technical, never_known, table};
 use permanence_plugin::build::Compiled;
 
 use super::counted;
-use super::trial::{Trial, is_technical, never_known, table};
 use crate::cli::Failure;
 
 /// How much is said about the clauses.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum Shown {
+pub(super) enum Verbosity {
     Nothing,
     /// What each deadline, requirement and task does.
     Sentences,
@@ -27,7 +27,7 @@ pub(super) enum Shown {
 /// Tries each clause in the newest edition that has it, and returns the warnings.
 pub(super) fn try_clauses(
     compiled: &Compiled,
-    shown: Shown,
+    shown: Verbosity,
     out: &mut impl Write,
 ) -> Result<Vec<String>, Failure> {
     let (mut seen, mut warnings, mut with_returns) = (BTreeSet::new(), Vec::new(), Vec::new());
@@ -51,18 +51,18 @@ pub(super) fn try_clauses(
             }
             with_returns.extend(works_with_returns(policy, clause).then(|| id.as_str()));
             let mut lines = Vec::new();
-            if place.is_some() && shown != Shown::Nothing {
+            if place.is_some() && shown != Verbosity::Nothing {
                 let row = trial.row(clause)?;
                 let has_row = row.is_some();
                 rows.extend(row);
-                if has_row && shown == Shown::Sentences {
+                if has_row && shown == Verbosity::Sentences {
                     writeln!(out, "\n{id}: {}", clause.says.trim())?;
                     continue;
                 }
-                lines = trial.sentences(clause, shown == Shown::Details)?;
+                lines = trial.sentences(clause, shown == Verbosity::Details)?;
             }
             match shown {
-                Shown::Details => describe(policy, clause, out)?,
+                Verbosity::Details => describe(policy, clause, out)?,
                 _ if lines.is_empty() => left_out += 1,
                 _ => writeln!(out, "\n{id}: {}", clause.says.trim())?,
             }
@@ -76,13 +76,13 @@ pub(super) fn try_clauses(
             table(&rows).join("\n")
         )?;
     }
-    if shown == Shown::Details {
+    if shown == Verbosity::Details {
         let own = if with_returns.is_empty() { "none".to_owned() } else { with_returns.join(", ") };
         writeln!(
             out,
             "\nClauses that the weekly list can check from SSDA903 returns alone: {own}.\n"
         )?;
-    } else if shown == Shown::Sentences && !seen.is_empty() {
+    } else if shown == Verbosity::Sentences && !seen.is_empty() {
         writeln!(
             out,
             "\n--details shows where the facts come from, and {}.\n",

@@ -20,9 +20,9 @@ use permanence_service::{CouncilContext, ServiceError};
 use serde_json::{Value, json};
 
 use crate::cli::Failure;
-use crate::cli::remote::Remote;
 use crate::cli::report::{date, work};
 use crate::cli::rulebooks::{Rulebooks, compile, library, rulebook};
+use permanence_play::remote::Remote;
 
 /// Options of the command.
 #[derive(Debug, Args)]
@@ -115,7 +115,7 @@ fn read(path: &Path) -> Result<(CouncilCode, Value), Failure> {
     let code = draft.pointer("/council/code").and_then(Value::as_str);
     let code = code.and_then(|code| CouncilCode::new(code).ok());
     let code = code.ok_or_else(|| format!("{place} is not a rulebook: it has no council code"))?;
-    // They change no answer, and count towards the limits.
+    // Stories do not affect the comparison, and would count towards the server's limits.
     draft.as_object_mut().and_then(|members| members.remove("stories"));
     Ok((code, draft))
 }

@@ -3,7 +3,6 @@
 mod check;
 mod clauses;
 pub mod compare;
-mod trial;
 
 use std::fmt::Display;
 use std::fs::File;

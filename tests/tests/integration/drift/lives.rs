@@ -5,6 +5,7 @@ use std::any::Any;
 use std::path::PathBuf;
 
 use permanence_api::auth::Role;
+use permanence_api::routes::API;
 use permanence_api::stories::{self, Book};
 use serde_json::{Value, json};
 
@@ -29,7 +30,9 @@ fn stories_pass(database: fn() -> TestDatabase) {
         Ok((database.url().to_owned(), Box::new(database)))
     };
     let mut failures = Vec::new();
-    for (book, report) in books.iter().zip(stories::run_on(&books, false, &new).unwrap()) {
+    for (book, report) in
+        books.iter().zip(stories::run_on_databases(&API, &books, false, &new).unwrap())
+    {
         assert!(report.outcomes.len() >= 3);
         let failed = report.outcomes.into_iter().filter_map(|it| it.failure.or(it.warning));
         failures.extend(failed.map(|it| format!("{}, {it}", book.council.code())));

@@ -5,6 +5,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use permanence_api::plugins::from_document;
+use permanence_api::routes::API;
 use permanence_api::stories::{self, Book, Report};
 use permanence_core::story::Standing;
 
@@ -27,7 +28,7 @@ fn assert_proved(report: &Report) {
 
 #[test]
 fn the_stories_prove_every_rule_on_sqlite() {
-    assert_proved(&stories::run(&[book()], false).unwrap()[0]);
+    assert_proved(&stories::run(&API, &[book()], false).unwrap()[0]);
 }
 
 #[test]
@@ -37,5 +38,5 @@ fn the_stories_prove_every_rule_on_postgres() {
         let database = TestDatabase::postgres();
         Ok((database.url().to_owned(), Box::new(database)))
     };
-    assert_proved(&stories::run_on(&[book()], false, &database).unwrap()[0]);
+    assert_proved(&stories::run_on_databases(&API, &[book()], false, &database).unwrap()[0]);
 }

@@ -2,6 +2,7 @@
 
 use std::path::Path;
 
+use permanence_api::routes::API;
 use permanence_api::stories::{self, Book};
 
 use crate::support::councils;
@@ -16,7 +17,7 @@ fn a_post_that_is_not_held_and_an_outcome_that_is_not_offered_are_refused() {
         book.files.extend(Book::of(&council).files);
         books.push(book);
     }
-    let reports = stories::run(&books, false).unwrap();
+    let reports = stories::run(&API, &books, false).unwrap();
     let failures: Vec<_> =
         reports.iter().flat_map(|it| &it.outcomes).map(|it| it.failure.as_deref()).collect();
     assert_eq!(failures, [None; 2]);

@@ -5,6 +5,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use permanence_api::plugins::from_document;
+use permanence_api::routes::API;
 use permanence_api::stories::{self, Book, Report};
 use serde_json::{Value, json};
 
@@ -141,7 +142,7 @@ fn assert_pass(reports: &[Report]) {
 
 #[test]
 fn the_stories_pass_on_sqlite() {
-    assert_pass(&stories::run(&[book()], false).unwrap());
+    assert_pass(&stories::run(&API, &[book()], false).unwrap());
 }
 
 #[test]
@@ -151,5 +152,5 @@ fn the_stories_pass_on_postgres() {
         let database = TestDatabase::postgres();
         Ok((database.url().to_owned(), Box::new(database)))
     };
-    assert_pass(&stories::run_on(&[book()], false, &database).unwrap());
+    assert_pass(&stories::run_on_databases(&API, &[book()], false, &database).unwrap());
 }

@@ -5,6 +5,7 @@ use std::path::Path;
 use std::sync::Arc;
 
 use permanence_api::plugins::from_document;
+use permanence_api::routes::API;
 use permanence_api::stories::{self, Book, Report};
 
 use crate::databases::TestDatabase;
@@ -23,7 +24,7 @@ fn assert_passes(reports: &[Report]) {
 
 #[test]
 fn the_story_passes_on_sqlite() {
-    assert_passes(&stories::run(&[book()], false).unwrap());
+    assert_passes(&stories::run(&API, &[book()], false).unwrap());
 }
 
 #[test]
@@ -33,5 +34,5 @@ fn the_story_passes_on_postgres() {
         let database = TestDatabase::postgres();
         Ok((database.url().to_owned(), Box::new(database)))
     };
-    assert_passes(&stories::run_on(&[book()], false, &database).unwrap());
+    assert_passes(&stories::run_on_databases(&API, &[book()], false, &database).unwrap());
 }

@@ -7,8 +7,9 @@ use std::sync::Arc;
 
 use permanence_api::auth::Role;
 use permanence_api::plugins::from_document;
-use permanence_api::returns::invented::{InventOptions, well_run};
+use permanence_api::routes::API;
 use permanence_api::stories::{self, Book};
+use permanence_play::invented::{InventOptions, well_run};
 use serde_json::{Value, json};
 
 use crate::databases::TestDatabase;
@@ -30,7 +31,9 @@ fn stories_pass(database: fn() -> TestDatabase) {
         let database = database();
         Ok((database.url().to_owned(), Box::new(database)))
     };
-    let reports = stories::run_on(&[Book::at(&council, &folder).unwrap()], false, &new).unwrap();
+    let reports =
+        stories::run_on_databases(&API, &[Book::at(&council, &folder).unwrap()], false, &new)
+            .unwrap();
     let outcomes = &reports[0].outcomes;
     let failures: Vec<String> =
         outcomes.iter().filter_map(|it| it.failure.as_ref().map(ToString::to_string)).collect();

@@ -8,6 +8,7 @@ use std::sync::Arc;
 
 use permanence_api::auth::Role;
 use permanence_api::plugins::{Digest, from_document};
+use permanence_api::routes::API;
 use permanence_api::stories::{self, Book};
 use tempfile::tempdir;
 
@@ -166,7 +167,7 @@ fn the_stories_of_the_short_format_pass_on_postgres() {
         let database = TestDatabase::postgres();
         Ok((database.url().to_owned(), Box::new(database)))
     };
-    for report in stories::run_on(&books, false, &database).unwrap() {
+    for report in stories::run_on_databases(&API, &books, false, &database).unwrap() {
         let failures: Vec<_> =
             report.outcomes.iter().filter_map(|it| it.failure.as_ref()).collect();
         assert!(!report.outcomes.is_empty() && failures.is_empty(), "{failures:#?}");

@@ -14,8 +14,9 @@ use super::{Source, assert_none, root, server_sources, sources};
 const PAGE: &str = "docs/codes.md";
 
 /// Files whose codes and sentences are not errors of the API.
-const OTHER_FILES: [&str; 6] = [
+const OTHER_FILES: [&str; 7] = [
     "api/src/",
+    "api/play/",
     "api/store/",
     "api/host/src/batch/",
     "/export/glossary.rs",

@@ -37,13 +37,14 @@ const NOT_IN_HOST: &[&str] = &["actix", "diesel", "libsqlite3-sys", "postgres", 
 const BASE: [&str; 7] = ["core", "api-macros", "os", "host", "pages", "returns", "store"];
 
 /// The crates of the server, level by level. Each may depend on those of the levels before it.
-const LEVELS: [&[&str]; 7] = [
+const LEVELS: [&[&str]; 8] = [
     &["service"],
     &["http"],
     &["policy", "cases"],
     &["panel"],
     &["events", "imports", "drift"],
     &["case-file", "reports"],
+    &["play"],
     &["api"],
 ];
 

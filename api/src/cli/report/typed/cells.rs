@@ -16,19 +16,19 @@ use crate::cli::report::sheets::{EXPECTED_FORM, headings};
 const PAIRS: [[&str; 2]; 5] =
     [[NOTE, MATTER], [NOTE, WHO], [WHO, BY], [FACT, VALUE], [EXPECTED_FORM, REFERENCE]];
 
-/// The columns of such a sheet that are not the report's findings.
+/// The columns of a sheet for typing that do not hold the report's findings.
 pub(super) const TYPED: [&str; 9] =
     [NOTE, UNTIL, MATTER, WHO, BY, VALUE, NOTED_ON, FORMER_DATE, LATE];
 
 /// A row of a sheet that takes notes or answers. A cell is `None` if the sheet lacks its column.
 pub(in crate::cli::report) struct Row {
     pub(super) sheet: String,
-    /// Its sheet and number.
+    /// The row's sheet and number, for messages.
     pub(super) place: String,
     pub(super) number: u32,
     pub reference: String,
     pub(super) matters: Vec<Code>,
-    /// Those that were late in law, if its workbook says so.
+    /// The codes of the findings that were late under the law, if the workbook says so.
     pub(super) of_law: Option<Vec<Code>>,
     pub(super) note: Option<String>,
     pub(super) until: Option<String>,
@@ -122,7 +122,8 @@ pub(super) fn text(cell: &Data) -> String {
     whole.lines().map(str::trim).filter(|it| !it.is_empty()).join("\n")
 }
 
-/// A day is written with the year first. A plain number stays one, because it can be an answer.
+/// Reads a cell as text, with the year first if it is a date. A plain number is not read as a date, because it can be an
+/// answer.
 fn day_or_text(cell: &Data) -> String {
     let is_number = !is_date(cell) && text(cell).parse::<f64>().is_ok();
     day(cell).filter(|_| !is_number).map_or_else(|| text(cell), |it| it.to_string())

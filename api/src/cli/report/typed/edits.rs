@@ -8,7 +8,7 @@ use sha2::{Digest as _, Sha256};
 
 use super::cells::Row;
 use super::merge::Copy;
-use super::{Dropped, Field, Key};
+use super::{DroppedValue, Field, Key};
 
 const FORMULA_ERRORS: [&str; 4] = ["#VALUE!", "#NAME?", "#REF!", "#N/A"];
 
@@ -18,12 +18,12 @@ pub(super) struct Edit {
     /// Empty if the cell was cleared.
     pub text: String,
     pub was: String,
-    /// The day of its workbook.
+    /// The day of the report whose workbook was edited.
     pub on: NaiveDate,
-    /// The matters that a new date accepts under the law. A changed date accepts those that it did before.
+    /// The codes of the statutory findings whose delay a new date accepts. A changed date keeps the codes that it had.
     pub of_law: Option<Vec<Code>>,
     pub place: String,
-    /// Why it cannot be used.
+    /// Why the edit cannot be used.
     pub fault: Option<&'static str>,
 }
 
@@ -33,9 +33,9 @@ impl Edit {
         hex::encode(Sha256::digest(all.to_string())).chars().take(16).collect()
     }
 
-    pub(super) fn dropped(&self, why: &str) -> Dropped {
+    pub(super) fn dropped(&self, why: &str) -> DroppedValue {
         let (place, key, text) = (self.place.clone(), self.key.clone(), self.text.clone());
-        Dropped { place, key, text, why: why.to_owned(), is_mistake: true }
+        DroppedValue { place, key, text, why: why.to_owned(), is_mistake: true }
     }
 }
 
@@ -87,7 +87,8 @@ fn has_changed_copy(copy: &Copy, row: &Row, field: &Field, as_of: NaiveDate) -> 
         && cells.any(|(other, text, _)| other == *field && text != was)
 }
 
-/// What each cell of a row is for, with its text and its fault. Beside an accepted delay, the note is the reason for that.
+/// The field that each cell of a row sets, with the cell's text and any mistake in it. Beside an accepted delay, the note is
+/// the reason for the delay.
 fn fields<'a>(
     copy: &'a Copy,
     row: &'a Row,

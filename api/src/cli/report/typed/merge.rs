@@ -1,4 +1,5 @@
-//! Merges the edits of several copies into what the newest report wrote.
+//! Several managers can each edit a copy of last week's workbook. This merges their edits into the values that the newest
+//! report wrote.
 
 use chrono::NaiveDate;
 use itertools::Itertools as _;
@@ -9,15 +10,15 @@ use super::cells::Row;
 use super::edits::{self, Edit};
 use super::notes::joined;
 use super::strays::Stray;
-use super::{Field, Key, Typed, Value};
+use super::{Field, Key, TypedValues, Value};
 
 /// An earlier report as someone has handed it back.
 pub(in crate::cli::report) struct Copy {
     pub on: NaiveDate,
-    /// The name of its file with a comma; empty if there is only one.
+    /// The file's name and a comma, as a prefix for messages; empty if there is only one copy.
     pub name: String,
-    pub written: Typed,
-    /// None for a page.
+    pub written: TypedValues,
+    /// The rows in which people can type. An HTML page has none.
     pub rows: Vec<Row>,
     pub strays: Vec<Stray>,
     pub is_workbook: bool,
@@ -34,7 +35,7 @@ impl Copy {
             .flat_map(|(child, text)| text.lines().map(|it| (reference_key(child), it)))
     }
 
-    /// Later is greater. A day can have several reports, each from the one before.
+    /// A key that orders the copies from old to new. One day can have several reports, each made from the one before.
     pub(in crate::cli::report) fn age(&self) -> (NaiveDate, usize, bool) {
         (self.on, self.written.read.values().map(|it| it.len()).sum(), self.is_workbook)
     }
@@ -46,9 +47,9 @@ impl Copy {
     }
 }
 
-pub(in crate::cli::report) fn merge(copies: &[Copy], as_of: NaiveDate) -> Typed {
+pub(in crate::cli::report) fn merge(copies: &[Copy], as_of: NaiveDate) -> TypedValues {
     let newest = copies.iter().max_set_by_key(|it| it.age());
-    let Some(&first) = newest.first() else { return Typed::default() };
+    let Some(&first) = newest.first() else { return TypedValues::default() };
     let mut typed = first.written.clone();
     // Managers cut the rows of other teams from a workbook of version 1.2, and with them its delays.
     typed.values.extend(newest.iter().rev().flat_map(|it| it.written.values.clone()));
@@ -85,11 +86,11 @@ pub(in crate::cli::report) fn merge(copies: &[Copy], as_of: NaiveDate) -> Typed 
     typed
 }
 
-/// Takes the edits of one field, an unchanged text first and then in the order of their texts.
-fn apply(typed: &mut Typed, edits: &[Edit]) {
+/// Applies the edits of one field: an unchanged text first, and then the others in the order of their texts.
+fn apply(typed: &mut TypedValues, edits: &[Edit]) {
     let Some(Edit { key, .. }) = edits.first() else { return };
     let before = typed.values.remove(key);
-    // Someone with an old copy has not seen the present value, so it stands beside theirs.
+    // Someone who edited an old copy has not seen the current value, so that value is kept beside theirs.
     let unseen = before.as_ref().filter(|it| edits.iter().all(|edit| edit.was != it.text));
     let all =
         unseen.iter().map(|it| it.text.as_str()).chain(edits.iter().map(|it| it.text.as_str()));

@@ -38,7 +38,7 @@ pub(super) enum Field {
     Note,
     Who,
     By,
-    /// The last day of an accepted delay in these matters.
+    /// The last day of an accepted delay, for the findings with these codes.
     Until(Vec<Code>),
     /// Why that delay is accepted.
     Reason(Vec<Code>),
@@ -51,7 +51,7 @@ pub(super) type Key = (String, Field);
 
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Value {
-    /// A day is written with the year first.
+    /// The text of the cell. A date has the year first.
     pub text: String,
     /// The day of the report in which it was typed.
     pub on: NaiveDate,
@@ -60,10 +60,10 @@ pub(super) struct Value {
     pub of_law: Option<Vec<Code>>,
 }
 
-/// A typed value that is not carried on.
+/// A typed value that the new report does not take over.
 #[derive(Debug, Clone, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub(super) struct Dropped {
-    /// Its file, sheet and row; empty if an earlier report has carried it.
+pub(super) struct DroppedValue {
+    /// The value's file, sheet and row; empty if it was taken over from an earlier report.
     pub place: String,
     pub key: Key,
     pub text: String,
@@ -72,11 +72,11 @@ pub(super) struct Dropped {
     pub is_mistake: bool,
 }
 
-/// All that a report has taken over.
+/// All typed values that a report has taken over from earlier workbooks.
 #[derive(Clone, Default)]
-pub(super) struct Typed {
+pub(super) struct TypedValues {
     pub values: BTreeMap<Key, Value>,
-    pub dropped: BTreeSet<Dropped>,
+    pub dropped: BTreeSet<DroppedValue>,
     /// The digests of the edits that have been read, by the day of their workbook. An old copy can then stay in its folder.
     pub read: BTreeMap<NaiveDate, BTreeSet<String>>,
     /// The delays that a change in the child's life has ended in this report.
@@ -95,8 +95,8 @@ impl Field {
     }
 }
 
-impl Dropped {
-    /// It does not repeat what was typed, because that can name people.
+impl DroppedValue {
+    /// The message about this value. It does not repeat what was typed, because that can name people.
     pub(super) fn sentence(&self) -> String {
         match self.place.as_str() {
             "" => format!("--since, child {}, {}: {}", self.key.0, self.key.1.heading(), self.why),
@@ -105,8 +105,8 @@ impl Dropped {
     }
 }
 
-impl Typed {
-    /// Empty if nothing was typed.
+impl TypedValues {
+    /// The text of a child's field; empty if nothing was typed.
     pub(super) fn text(&self, reference: &str, field: Field) -> &str {
         self.values.get(&(reference.to_owned(), field)).map_or("", |it| &it.text)
     }
@@ -137,7 +137,7 @@ impl Typed {
         self.values.iter().filter_map(delay).collect()
     }
 
-    /// Each with the child's reference and the fact.
+    /// The answers to missing data, each with the child's reference and the name of the fact.
     pub(super) fn answers(&self) -> impl Iterator<Item = (&str, &str, &str)> {
         self.values.iter().filter_map(|((reference, field), value)| match field {
             Field::Answer(fact) => Some((reference.as_str(), fact.as_str(), value.text.as_str())),
@@ -170,7 +170,7 @@ impl Typed {
     pub(super) fn drop_value(&mut self, key: Key, why: &str, is_mistake: bool) {
         if let Some(Value { text, .. }) = self.values.remove(&key) {
             let (place, why) = (String::new(), why.to_owned());
-            self.dropped.insert(Dropped { place, key, text, why, is_mistake });
+            self.dropped.insert(DroppedValue { place, key, text, why, is_mistake });
         }
     }
 

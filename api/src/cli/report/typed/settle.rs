@@ -1,4 +1,5 @@
-//! Ends what this week's lists no longer need. Each value either stays, joins the child's note, or is named with the reason.
+//! Removes the typed values that this week's lists do not need, such as the accepted delay of a finding that has ended. Each
+//! value stays, is added to the child's note, or is reported with the reason for dropping it.
 
 use std::collections::HashMap;
 
@@ -9,9 +10,9 @@ use permanence_drift::weekly::lists::{Entry, Weekly};
 use permanence_drift::weekly::notes::{Delay, latest_review_date};
 use permanence_drift::weekly::words::why_not_accepted;
 
-use super::{Field, Typed};
+use super::{Field, TypedValues};
 
-pub(in crate::cli::report) fn settle(typed: &mut Typed, lists: &Weekly) {
+pub(in crate::cli::report) fn settle(typed: &mut TypedValues, lists: &Weekly) {
     let children: HashMap<&str, &Entry> =
         lists.children().map(|it| (&*it.case.reference, it)).collect();
     let as_of = lists.window.as_of;

@@ -8,7 +8,7 @@ use permanence_drift::weekly::sheet::KNOWN_AS;
 use permanence_pages::{Cell, Sheet};
 
 use super::settle::reasons;
-use super::{BY, Dropped, FORMER_DATE, MATTER, NOTE, NOTED_ON, REFERENCE, UNTIL, WHO};
+use super::{BY, DroppedValue, FORMER_DATE, MATTER, NOTE, NOTED_ON, REFERENCE, UNTIL, WHO};
 use crate::cli::report::Report;
 
 /// The last columns of each list that takes notes.
@@ -76,7 +76,7 @@ pub(in crate::cli::report) fn notes(report: &Report) -> Sheet {
 }
 
 pub(in crate::cli::report) fn not_carried(report: &Report) -> Sheet {
-    let row = |it: &Dropped| {
+    let row = |it: &DroppedValue| {
         [&it.key.0, &it.key.1.heading(), &it.text, &it.why, &it.place]
             .map(|it| it.as_str().into())
             .to_vec()

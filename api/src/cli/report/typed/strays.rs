@@ -14,7 +14,8 @@ use super::cells::{Row, TYPED, text};
 use super::{FACT, REFERENCE};
 use crate::cli::report::memory::{MEMORY, MEMORY_HEAD};
 
-/// A digest would let someone guess the names in a column that was deleted. The remembered rows cannot have their own digests.
+/// The columns whose texts get no digest. A digest would let someone guess the names after their column was deleted. And the
+/// sheet that stores the digests cannot have digests of itself.
 const UNCHECKED: [&str; 2] = [KNOWN_AS, MEMORY_HEAD];
 
 /// The digests of the texts that a report wrote. It is empty for a workbook of version 1.3 or earlier.
@@ -22,9 +23,9 @@ const UNCHECKED: [&str; 2] = [KNOWN_AS, MEMORY_HEAD];
 pub(in crate::cli::report) struct OwnTexts(pub BTreeSet<String>);
 
 pub(in crate::cli::report) struct Stray {
-    /// Its sheet and row.
+    /// The text's sheet and row, for messages.
     pub(super) place: String,
-    /// Empty unless its row is a child's.
+    /// The child's reference; empty if the row is not about a child.
     pub(super) reference: String,
     pub(super) text: String,
 }
@@ -45,7 +46,8 @@ impl OwnTexts {
         Self(all)
     }
 
-    /// The other texts of a sheet, apart from those in `read`, its rows for typing.
+    /// The texts of a sheet that the report did not write, apart from those in `read`: the rows in which people are meant to
+    /// type.
     pub(in crate::cli::report) fn strays(
         &self,
         name: &str,

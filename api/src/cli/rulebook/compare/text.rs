@@ -44,10 +44,10 @@ struct Draft {
     overdue: Count,
     due_soon: Count,
     missing_data: Count,
-    joining: Vec<Listed>,
-    leaving: Vec<Listed>,
+    joining: Vec<ListedChild>,
+    leaving: Vec<ListedChild>,
     clauses: Vec<Clause>,
-    silent: Vec<Silent>,
+    silent: Vec<SilentClause>,
     not_compared: Vec<NotCompared>,
     later_editions: Vec<String>,
 }
@@ -59,7 +59,7 @@ struct Count {
 }
 
 #[derive(Deserialize)]
-struct Listed {
+struct ListedChild {
     reference: String,
     clauses: Vec<String>,
 }
@@ -68,22 +68,22 @@ struct Listed {
 #[serde(rename_all = "camelCase")]
 struct Clause {
     clause: String,
-    missing_facts: Vec<Missing>,
+    missing_facts: Vec<MissingFact>,
     becomes_overdue: usize,
     no_longer_overdue: usize,
     moved: usize,
-    children: Vec<Changed>,
+    children: Vec<ChangedChild>,
 }
 
 #[derive(Deserialize)]
-struct Missing {
+struct MissingFact {
     fact: String,
     children: Count,
 }
 
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct Changed {
+struct ChangedChild {
     reference: String,
     change: String,
     active_due_on: Option<NaiveDate>,
@@ -92,7 +92,7 @@ struct Changed {
 
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase")]
-struct Silent {
+struct SilentClause {
     clause: String,
     is_new: bool,
     facts_of_no_child: Vec<String>,
@@ -147,7 +147,8 @@ pub(super) fn write(
     for (clause, lines) in changes {
         section(out, clause, &lines)?;
     }
-    let (new, old): (Vec<&Silent>, Vec<&Silent>) = draft.silent.iter().partition(|it| it.is_new);
+    let (new, old): (Vec<&SilentClause>, Vec<&SilentClause>) =
+        draft.silent.iter().partition(|it| it.is_new);
     let old: Vec<&str> = old.iter().map(|it| it.clause.as_str()).collect();
     let old = (!old.is_empty()).then(|| format!("as with the active rules: {}", old.join(", ")));
     let silent = new.iter().map(|it| {
@@ -173,14 +174,15 @@ impl Clause {
     /// What changes; nothing if it is the same for all children.
     fn lines(&self, as_of: NaiveDate) -> Vec<String> {
         let mut lines = Vec::new();
-        let with = |change: &str| -> Vec<&Changed> {
+        let with = |change: &str| -> Vec<&ChangedChild> {
             self.children.iter().filter(|it| it.change == change).collect()
         };
-        let has_passed = |it: &&Changed| it.draft_due_on.is_some_and(|day| day < as_of);
-        let (passed, in_time): (Vec<&Changed>, Vec<&Changed>) =
+        let has_passed = |it: &&ChangedChild| it.draft_due_on.is_some_and(|day| day < as_of);
+        let (passed, in_time): (Vec<&ChangedChild>, Vec<&ChangedChild>) =
             with("no_longer_overdue").into_iter().partition(has_passed);
-        let lacks_more =
-            |it: &Missing| it.fact != Finding::NEWER_DATA && it.children.draft > it.children.active;
+        let lacks_more = |it: &MissingFact| {
+            it.fact != Finding::NEWER_DATA && it.children.draft > it.children.active
+        };
         let cleared = match self.missing_facts.iter().any(lacks_more) {
             true => "no longer known to be overdue",
             false => "no longer overdue",
@@ -193,11 +195,12 @@ impl Clause {
         ] {
             if count > 0 {
                 lines.push(format!("{} {words}", counted(count, "child", "children")));
-                let shown = first(children.into_iter().map(Changed::line), count, MAX_OF_CLAUSE);
+                let shown =
+                    first(children.into_iter().map(ChangedChild::line), count, MAX_OF_CLAUSE);
                 lines.extend(shown.iter().map(|line| format!("  {line}")));
             }
         }
-        let differs = |it: &Missing| it.children.active != it.children.draft;
+        let differs = |it: &MissingFact| it.children.active != it.children.draft;
         if !lines.is_empty() || self.missing_facts.iter().any(differs) {
             lines.extend(self.missing_facts.iter().map(|it| {
                 let is_old = it.fact == Finding::NEWER_DATA;
@@ -209,7 +212,7 @@ impl Clause {
     }
 }
 
-impl Changed {
+impl ChangedChild {
     fn line(&self) -> String {
         let reference = &self.reference;
         match (self.draft_due_on.map(long_date), self.active_due_on.map(long_date)) {

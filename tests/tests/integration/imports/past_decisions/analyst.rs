@@ -1,6 +1,6 @@
 //! One token takes an analyst from the files to the weekly list and back.
 
-use permanence_api::returns::invented::{InventOptions, well_run};
+use permanence_play::invented::{InventOptions, well_run};
 
 use super::*;
 use crate::on_both_databases;

@@ -7,6 +7,7 @@ mod wrong;
 use std::any::Any;
 use std::path::PathBuf;
 
+use permanence_api::routes::API;
 use permanence_api::stories::{self, Book, Report, Variation};
 use permanence_core::story::Standing;
 
@@ -43,7 +44,7 @@ fn every_story_passes_on_sqlite_and_proves_what_the_officers_page_says() {
                 == Variation::all()[1 + story.bytes().map(usize::from).sum::<usize>()
                     % (Variation::all().len() - 1)]
     };
-    let reports = stories::run_varied(&books, false, &share).unwrap();
+    let reports = stories::run_with_variations(&API, &books, false, &share).unwrap();
     assert_pass(&books, &reports);
     let mut untrue = Vec::new();
     for (book, report) in books.iter().zip(&reports) {
@@ -75,7 +76,7 @@ fn every_story_passes_on_postgres() {
         Ok((url, keeper))
     };
     let books = books();
-    assert_pass(&books, &stories::run_on(&books, false, &database).unwrap());
+    assert_pass(&books, &stories::run_on_databases(&API, &books, false, &database).unwrap());
 }
 
 #[test]

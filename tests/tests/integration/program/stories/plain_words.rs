@@ -3,6 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use permanence_api::auth::Role;
+use permanence_api::routes::API;
 use permanence_api::stories::{self, Book};
 use permanence_core::statute;
 use serde_json::{Value, json};
@@ -95,7 +96,7 @@ fn with_lists(book: Book) -> Book {
 #[test]
 fn every_story_has_plain_sentences_and_different_titles() {
     let books: Vec<Book> = books().into_iter().map(with_lists).collect();
-    let reports = stories::run_varied(&books, true, &|_, _| false).unwrap();
+    let reports = stories::run_with_variations(&API, &books, true, &|_, _| false).unwrap();
     assert_pass(&books, &reports);
     let mut found = BTreeSet::new();
     for (book, report) in books.iter().zip(&reports) {

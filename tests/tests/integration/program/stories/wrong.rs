@@ -3,6 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use permanence_api::routes::API;
 use permanence_api::stories::{self, Book, Report};
 use permanence_core::story::Standing;
 
@@ -37,7 +38,7 @@ fn run(all: &[&str]) -> Report {
         files.insert(format!("story_{index:02}"), story);
     }
     let council = Arc::clone(councils().get("somerset").unwrap());
-    stories::run(&[Book { council, files, only: None }], false).unwrap().remove(0)
+    stories::run(&API, &[Book { council, files, only: None }], false).unwrap().remove(0)
 }
 
 /// Each story, which begins with `start`, must fail with its words.

@@ -5,6 +5,7 @@ use std::sync::Arc;
 
 use permanence_api::auth::Role;
 use permanence_api::plugins::from_document;
+use permanence_api::routes::API;
 use permanence_api::stories::{self, Book};
 use serde_json::json;
 
@@ -78,7 +79,7 @@ fn a_rulebook_can_mark_an_action_as_a_signature() {
     let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("data/policies/signatures/rulebook");
     let document = permanence_plugin::build::compile(&folder).unwrap();
     let book = Book::of(&Arc::new(from_document(&document).unwrap()));
-    let outcomes = stories::run(&[book], false).unwrap().remove(0).outcomes;
+    let outcomes = stories::run(&API, &[book], false).unwrap().remove(0).outcomes;
     assert!(!outcomes.is_empty());
     assert_eq!(outcomes.iter().find_map(|it| it.failure.as_deref()), None);
 }
