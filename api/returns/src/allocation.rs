@@ -8,12 +8,12 @@ use permanence_core::care::CollectionYear;
 
 use super::format::Table;
 use super::ledger::{Ledger, RowAt};
-use super::parts::Part;
+use super::parts::RowContent;
 use super::records::{Cells, Row};
 use super::report::{Action, Rule};
 use super::{cells, dates};
 
-/// Columns that are stored if a list has them, and that are not missed otherwise.
+/// Columns that are stored if a list has them. Their absence is not reported.
 pub(super) const OPTIONAL: [&str; 2] = ["ALLOCATED_TEAM", "ALLOCATED_WORKER"];
 /// Maximum length of a team or worker in a case.
 const MAX_LENGTH: usize = 200;
@@ -40,7 +40,7 @@ pub struct Allocation {
     pub also_open: Vec<Self>,
 }
 
-/// The order of the rows of a table: by extract, then open after ended, then by first day.
+/// The key by which the rows of a table are sorted: the extract, then ended before open, then the first day.
 type Rank = (Option<CollectionYear>, Option<NaiveDate>, bool, NaiveDate);
 
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -64,7 +64,7 @@ impl Allocations {
                 ["ALLOCATED_TEAM", "ALLOCATED_WORKER", "DATE_STARTED_TO_BE_LOOKED_AFTER", ""]
             }
             Table::SsdInvolvements if post == Post::Officer => {
-                // A post that waits for its next holder must not keep the last one.
+                // A row without a person still counts, or a vacant post would keep its last holder.
                 if matches!(row.text(PROFESSIONAL), "" | NO_ONE) {
                     return;
                 }
@@ -97,7 +97,7 @@ impl Allocations {
         self.0.entry((post, table)).or_default().push((rank, allocation));
     }
 
-    /// Those of the social worker, and that of the reviewing officer.
+    /// The latest allocation of a social worker in each table, and the latest allocation of a reviewing officer.
     pub(super) fn latest(mut self) -> (Vec<Allocation>, Option<Allocation>) {
         let officer = self.0.remove(&(Post::Officer, Table::SsdInvolvements));
         (self.0.into_values().filter_map(latest).collect(), officer.and_then(latest))
@@ -141,11 +141,11 @@ fn post(role: &str) -> Option<Post> {
 }
 
 /// Checks a row of `ssd_involvements`. It lists all professionals, and only the child's own worker and reviewing officer are read.
-pub(super) fn involvement(cells: &mut Cells<'_>) -> Option<Part> {
+pub(super) fn involvement(cells: &mut Cells<'_>) -> Option<RowContent> {
     if post(cells.text(ROLE)).is_none() {
         return cells.refuse(Rule::RoleNotAllocated, ROLE);
     }
     let from = cells.required_day(INVOLVED_FROM, Rule::WorkerStartInvalid)?;
     cells.end_of(INVOLVED_TO, from, Rule::WorkerEndInvalid, Rule::WorkerEndFirst)?;
-    Some(Part::Nothing)
+    Some(RowContent::Nothing)
 }

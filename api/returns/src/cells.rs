@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use permanence_core::identifier::bare;
 pub use permanence_core::identifier::{code, reference};
 
-use crate::dates::{self, Written};
+use crate::dates::{self, DateCell};
 
 /// Placeholders that programs write into empty cells.
 const BLANKS: [&str; 14] = [
@@ -74,7 +74,7 @@ pub fn is_reference(text: &str) -> bool {
         text.split(['-', '_', '/', '.']).all(is_plain)
             && !text.split('.').all(is_number)
             && (text.matches(['-', '/', '.']).count() != 2
-                || dates::written(text) == Written::Unusable)
+                || dates::written(text) == DateCell::Unusable)
     };
     text.len() <= 50 && (is_plain(text) || has_parts())
 }

@@ -112,7 +112,7 @@ fn neighbours<'a>(earlier: &'a Episode, later: &'a Episode, lines: &mut Lines<'a
     }
 }
 
-/// A placement order or an adoptive placement requires a decision to place for adoption. This is checked only if the
+/// Reports a placement order or an adoptive placement without a decision to place for adoption. This is checked only if the
 /// import includes such decisions.
 fn adoption<'a>(history: &'a CareHistory, lines: &mut Lines<'a>) {
     if history.coverage.adoption_decisions.is_empty() || !history.adoption_decisions.is_empty() {

@@ -14,7 +14,7 @@ const USUAL_GAPS: i64 = 8;
 /// allows for Easter.
 const LAST_DAYS: i64 = 14;
 
-/// A return without any record for longer than this is not believed to be as new as its name says.
+/// If a return has no record for more than this many days before the day in its file name, that day is not trusted.
 const QUIET_DAYS: i64 = 28;
 
 /// The last day of a return's data. The day in its name counts, unless the records end long before it.

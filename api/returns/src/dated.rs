@@ -78,12 +78,12 @@ impl Table {
         })
     }
 
-    /// Whether its rows become records of a history.
+    /// Whether the table's rows become records of a history.
     pub(super) fn has_records(self) -> bool {
         Self::ALL.iter().any(|kind| self.is_like(*kind))
     }
 
-    /// Whether it has the same kind of records as this table of the return.
+    /// Whether the table has the same kind of records as `kind`, a table of the SSDA903 return.
     pub(super) fn is_like(self, kind: Self) -> bool {
         kind.in_source(self.source()) == Some(self)
     }

@@ -22,7 +22,7 @@ pub enum Order {
 
 /// The content of a cell that should contain a date.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Written {
+pub enum DateCell {
     Blank,
     /// A date in an unambiguous format.
     Day(NaiveDate),
@@ -37,7 +37,7 @@ pub enum Written {
     Unusable,
 }
 
-impl Written {
+impl DateCell {
     /// The day, if the file uses this order.
     pub fn day(self, order: Order) -> Option<NaiveDate> {
         match (self, order) {
@@ -83,22 +83,23 @@ const YEARS: std::ops::RangeInclusive<i32> = 1900..=2100;
 const SERIALS: std::ops::RangeInclusive<u64> = 18_264..=60_000;
 
 /// Reads a cell.
-pub fn written(text: &str) -> Written {
+pub fn written(text: &str) -> DateCell {
     let text = text.trim();
     if text.is_empty() {
-        return Written::Blank;
+        return DateCell::Blank;
     }
-    // The date of zeros, what a formula makes of an empty cell, and the serial number of 31 December 9999.
+    // Three more placeholders: the date of zeros, the date that a formula makes of an empty cell, and the serial number of 31
+    // December 9999.
     let zeros = ["0000-00-00", "0000-00-00 00:00:00", "00/00/0000", "0", "00/01/1900"];
     if zeros.contains(&text) || ["2958465", "2958465.0"].contains(&text) {
-        return Written::Day(NaiveDate::MAX);
+        return DateCell::Day(NaiveDate::MAX);
     }
-    let parts = Parts::of(text);
-    parts.and_then(|parts| Some(parts.read()?.at(parts.time))).unwrap_or(Written::Unusable)
+    let parts = DateParts::of(text);
+    parts.and_then(|parts| Some(parts.read()?.at(parts.time))).unwrap_or(DateCell::Unusable)
 }
 
-/// The first and last days of databases and spreadsheets, and the far days that people choose. Other far days are
-/// typing errors.
+/// Whether a day stands for "no date": the first or last day of a database or spreadsheet, or a far day that people commonly
+/// choose. Other far days are typing errors.
 fn is_placeholder(day: NaiveDate) -> bool {
     matches!(
         (day.year(), day.month(), day.day()),
@@ -112,7 +113,7 @@ fn is_placeholder(day: NaiveDate) -> bool {
 
 /// The parts of a date: up to three numbers, one of which may be the name of a month.
 #[derive(Default)]
-struct Parts<'a> {
+struct DateParts<'a> {
     numbers: [&'a str; 3],
     count: usize,
     /// The month, if it is written as a name, and how many numbers come before it.
@@ -120,7 +121,7 @@ struct Parts<'a> {
     time: Time,
 }
 
-impl<'a> Parts<'a> {
+impl<'a> DateParts<'a> {
     fn of(text: &'a str) -> Option<Self> {
         let mut parts = Self::default();
         let mut rest = text;
@@ -161,30 +162,30 @@ impl<'a> Parts<'a> {
             || (self.count == 1 && self.named.is_none() && self.numbers[0].len() > 4)
     }
 
-    fn read(&self) -> Option<Written> {
+    fn read(&self) -> Option<DateCell> {
         let [first, second, third] = self.numbers;
         match (self.count, self.named) {
-            (3, None) if first.len() == 4 => day(first, number(second)?, third).map(Written::Day),
+            (3, None) if first.len() == 4 => day(first, number(second)?, third).map(DateCell::Day),
             (3, None) if second.len() <= 2 && first.len() <= 2 => {
                 let day_first = day(third, number(second)?, first);
                 let month_first = day(third, number(first)?, second);
                 match (day_first, month_first) {
                     (None, None) => None,
-                    (Some(one), Some(other)) if one == other => Some(Written::Day(one)),
-                    _ => Some(Written::Numbers { day_first, month_first }),
+                    (Some(one), Some(other)) if one == other => Some(DateCell::Day(one)),
+                    _ => Some(DateCell::Numbers { day_first, month_first }),
                 }
             }
             (2, Some((month, _))) if first.len() == 4 => {
-                day(first, month, second).map(Written::Day)
+                day(first, month, second).map(DateCell::Day)
             }
-            (2, Some((month, _))) => day(second, month, first).map(Written::Day),
+            (2, Some((month, _))) => day(second, month, first).map(DateCell::Day),
             (1, None) => self.run_together(first),
             _ => None,
         }
     }
 
     /// `20250203`, `03022025` or the serial number of a spreadsheet.
-    fn run_together(&self, digits: &str) -> Option<Written> {
+    fn run_together(&self, digits: &str) -> Option<DateCell> {
         match digits.len() {
             8 => {
                 let (year, rest) = digits.split_at(4);
@@ -194,14 +195,14 @@ impl<'a> Parts<'a> {
                 let (second, year) = rest.split_at(2);
                 let year_last = number(second).and_then(|month| day(year, month, first));
                 match (year_first, year_last) {
-                    (Some(day), None) | (None, Some(day)) => Some(Written::Day(day)),
+                    (Some(day), None) | (None, Some(day)) => Some(DateCell::Day(day)),
                     _ => None,
                 }
             }
             5 => {
                 let serial = digits.parse().ok().filter(|days| SERIALS.contains(days))?;
                 let epoch = NaiveDate::from_ymd_opt(1899, 12, 30)?;
-                epoch.checked_add_days(Days::new(serial)).map(Written::Day)
+                epoch.checked_add_days(Days::new(serial)).map(DateCell::Day)
             }
             _ => None,
         }
@@ -261,7 +262,7 @@ pub fn partial(text: &str, order: Order) -> Result<Option<PartialDate>, ()> {
     let lower = text.trim().to_ascii_lowercase();
     if !lower.contains('z') {
         let day = match written(&lower) {
-            Written::Blank => return Ok(None),
+            DateCell::Blank => return Ok(None),
             written => written.day(order).ok_or(())?,
         };
         let (year, month, day) = (day.year(), Some(day.month()), Some(day.day()));

@@ -1,7 +1,6 @@
-//! The last day of the data, for each table of the council and for the children whom an import left out.
-//!
-//! The day is stored once for the council and not with each record, so that a newer extract with the same content
-//! changes no record.
+//! Tracks up to which day the imported data is complete: for each table of the council, and for each child whom an import left
+//! out. The day is stored once for the council and not with each record, so that a newer extract with the same content changes
+//! no record.
 
 use std::collections::BTreeMap;
 
@@ -14,7 +13,7 @@ use super::format::Table;
 /// The tables of the return in which a missing record means that nothing happened.
 pub(super) const COMPLETE: [Table; 3] = [Table::Episodes, Table::Reviews, Table::PlacedForAdoption];
 
-/// What an import replaces as a unit: a table of the return for one year, or a table of another source.
+/// The unit that an import replaces: one year of a table of the SSDA903 return, or a whole table of another source.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) struct Piece {
     pub(super) table: Table,
@@ -133,7 +132,7 @@ impl Behind {
         self.0.get(table).copied().unwrap_or(latest)
     }
 
-    /// Notes that the imports between two states of the council did not reach the child.
+    /// Notes that the child was in none of the imports that moved the council's coverage from `then` to `now`.
     pub fn note_missed(&mut self, then: &Coverage, now: &Coverage) {
         for (name, delivery) in &now.tables {
             let (table, year) = name.split_once(' ').unwrap_or((name, ""));

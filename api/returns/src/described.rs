@@ -44,7 +44,7 @@ pub(super) fn code(set: &str, text: &str) -> Option<&'static str> {
             codes().find(|(_, label)| label.eq_ignore_ascii_case(text)).map(|(code, _)| code)
         })
         .or_else(|| match set {
-            // The SSD has these two in words of its own.
+            // The SSD can describe a legal status or a placement in words of its own.
             LegalStatus::COLUMN => annex_a::legal_status(text).map(CodedValue::code),
             "MISSING" => (whole == "AWAY").then_some("A"),
             _ => annex_a::code_by_phrases(set, text),

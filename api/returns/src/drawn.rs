@@ -21,7 +21,7 @@ use super::survey::Evidence;
 /// With fewer children in common, the rows of a list do not show that it is an older copy.
 const MIN_SHARED: usize = 5;
 
-/// The day of a table, and the last one in its rows, which decides between lists of one day.
+/// How new a table is: the day on which it was produced, and the last date in its rows, which decides between lists of one day.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Age {
     day: Option<NaiveDate>,
@@ -56,7 +56,8 @@ pub(super) fn days(
         match copies.contains(&place) {
             true if is_tied => age.rows,
             true => age.day,
-            // Without a newer list, a long pause may be real, and must not hide who is overdue.
+            // If there is no newer list, a long time without dates may be real. The stated day then counts, so that overdue
+            // children are not hidden.
             false => stated.or(age.rows),
         }
     });
@@ -73,7 +74,8 @@ pub(super) fn days(
     (drafts.iter().zip(&own).enumerate().map(day).collect(), copies)
 }
 
-/// The lists of which most children are also in a newer one. Any other list may be a part, such as that of one team.
+/// Finds the lists that are older copies: most of their children are also in a newer list. Any other list may cover a part of
+/// the council, such as one team.
 fn older_copies(drafts: &[Draft], ages: &[Age]) -> BTreeSet<usize> {
     let lists = || drafts.iter().zip(ages).enumerate().filter(|(_, (it, _))| it.refusal.is_none());
     let rows = lists().flat_map(|(_, (draft, age))| {
@@ -117,7 +119,7 @@ pub(super) fn stated(
     extracts.iter().map(day).collect()
 }
 
-/// Whether episodes begin or end after today. Then such a date does not show that a review is booked.
+/// Whether any episode begins or ends after today. If so, a review after today is not necessarily only booked.
 pub(super) fn is_ahead(drafts: &[Draft], orders: &[Order], today: NaiveDate) -> bool {
     let mut evidence = Evidence::default();
     for (draft, order) in

@@ -8,7 +8,7 @@ pub(super) fn left_care_on(episode: &Episode) -> Option<NaiveDate> {
     episode.ended_on.filter(|_| episode.end.is_some_and(EndReason::ends_care))
 }
 
-/// Takes the required values that could not be read from an earlier version of the episode.
+/// Copies from an earlier version of the episode the required values that could not be read.
 pub(super) fn fill(episode: &mut Episode, earlier: &Episode) {
     if episode.started_on != earlier.started_on && !has_same_id(episode, earlier) {
         return;
@@ -24,7 +24,7 @@ pub(super) fn fill(episode: &mut Episode, earlier: &Episode) {
     }
 }
 
-/// Whether the stored episodes show where the child is, and the new ones stop short of that.
+/// Whether the new episodes end too early: the stored ones show where the child is now, and the new ones do not reach that far.
 pub(super) fn breaks_off(stored: &[Episode], new: &[Episode], has_refused_row: bool) -> bool {
     let (Some(old), Some(last)) = (stored.last(), new.last()) else {
         return false;
@@ -50,7 +50,7 @@ pub(super) fn breaks_off(stored: &[Episode], new: &[Episode], has_refused_row: b
 fn lacks_start(old: &Episode, new: &[Episode]) -> bool {
     let [_, .., year] = old.source.years[..] else { return false };
     let first = new.iter().find(|episode| episode.source.years.contains(&year));
-    // Two years alone do not show that: an extract of early April can have been read as the return of the year before.
+    // Having two years is not enough evidence: an extract of early April may have been read as the return of the year before.
     let was_open = old.ended_on.is_none() && old.started_on <= year.first_day();
     was_open && first.is_some_and(|first| first.started_on > year.first_day())
 }

@@ -1,4 +1,5 @@
-//! The format of the return as data: the columns of each table, and the valid codes of each column by year.
+//! The formats of the SSDA903 return and the other sources, read from the `format.toml` files: the columns of each table, and
+//! the valid codes of each column by year.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::OnceLock;
@@ -72,7 +73,7 @@ const OTHER_SOURCES: [&str; 3] = [
     include_str!("csc/format.toml"),
 ];
 
-/// Columns that most lists of children have, so that they do not show which list it is.
+/// Columns that most lists of children have. They do not help to identify a list.
 const OF_ANY_LIST: [&str; 13] = [
     "CHILD_NAME",
     "FIRST_NAME",
@@ -93,7 +94,7 @@ const OF_ANY_LIST: [&str; 13] = [
 #[serde(deny_unknown_fields)]
 pub struct Format {
     names: BTreeMap<String, Vec<String>>,
-    /// The column that a heading stands for if no other heading names it, by the letters and digits of that heading.
+    /// Ambiguous headings, by their letters and digits. Each stands for its column only if no other heading names that column.
     #[serde(default)]
     also: BTreeMap<String, String>,
     tables: BTreeMap<Table, Columns>,

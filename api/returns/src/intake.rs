@@ -1,5 +1,5 @@
-//! Collects the rows of all files: finds the heading of each table, writes the rows to the spool, and records what the
-//! dates show.
+//! The first pass over an import's files. It finds the heading of each table, writes the rows to the spool (temporary storage,
+//! grouped by child), and collects the dates that show each table's year.
 
 use std::borrow::Cow;
 use std::collections::HashSet;
@@ -12,6 +12,7 @@ use super::cells;
 use super::dates;
 use super::files::Budget;
 use super::format::{Format, Role, Table};
+use super::ledger::RowAt;
 use super::linked::Linked;
 use super::plain::{self, HeadingCheck};
 use super::report::{Action, Issue, Rule};
@@ -33,12 +34,13 @@ pub(super) enum Next {
     Stop,
 }
 
+/// A table of a file after the first pass, before its year and its date order are known.
 #[derive(Debug, Default)]
 pub(super) struct Draft {
     pub(super) file: String,
     pub(super) table: Option<Table>,
     pub(super) stated: Option<CollectionYear>,
-    /// The text in its column for the year.
+    /// The text in the table's column for the collection year.
     pub(super) year_cell: Option<String>,
     pub(super) columns: Vec<Option<Column>>,
     pub(super) read: u32,
@@ -116,6 +118,7 @@ pub(super) fn text_in<'c>(
     cells.iter().find(|(place, _)| is_named(place)).map_or("", |(_, text)| text)
 }
 
+/// The state of the first pass, for all files of an import.
 pub(super) struct Intake<'a> {
     pub(super) scratch: &'a Path,
     /// The year that the sender states for the current file.
@@ -131,7 +134,7 @@ pub(super) struct Intake<'a> {
     /// Whether an SSD extract must have `ssd_person`.
     pub(super) expects_people: bool,
     pub(super) claim: HeadingCheck<'a>,
-    /// The sheets whose heading was claimed.
+    /// The sheets that the caller claimed as the council's own tables; see [`plain`].
     pub(super) plain: Vec<plain::Sheet>,
 }
 
@@ -208,8 +211,8 @@ impl<'a> Intake<'a> {
         let reference = cells::reference(text_in(&["CHILD"], cells, column));
         if let Some(linked) = &mut self.linked {
             if table.source() == Teller::Ssd {
-                let room = (&mut self.budget, self.scratch);
-                return linked.hold((section, number), table, cells, column, room);
+                let at = RowAt { section, row: number, child: None };
+                return linked.hold(&at, table, cells, column, &mut self.budget, self.scratch);
             } else if table.opens_case() {
                 linked.ids.add_known(reference, dates::written(text_in(&["DOB"], cells, column)));
             }
@@ -251,7 +254,7 @@ impl<'a> Intake<'a> {
         let wanted =
             kept.filter(|(.., column)| column.is_wanted).map(|(place, text, _)| (place, text));
         let texts = wanted.clone().map(|(_, text)| text);
-        self.budget.row(&draft.file, (child, self.spool.part_of(child)), texts)?;
+        self.budget.row(&draft.file, child, self.spool.part_of(child), texts)?;
         if table.opens_case() {
             self.children.insert(child);
         }

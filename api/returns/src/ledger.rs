@@ -12,6 +12,7 @@ use super::plans::PlanTexts;
 use super::report::{Action, Issue, Rule, Section, Severity};
 use super::ssd::Wordings;
 
+/// The position of a row in the files of an import.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub(super) struct RowAt {
     pub(super) section: usize,

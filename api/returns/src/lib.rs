@@ -4,6 +4,12 @@
 //! table is identified by its columns, several collection years are merged into one history, and every row is either
 //! used or reported as an issue ([`report`]).
 //!
+//! The sources are:
+//! - the SSDA903 return, which each council sends to the Department for Education for each collection year;
+//! - the lists of Annex A, which Ofsted asks for at an inspection;
+//! - extracts of the Standard Safeguarding Dataset (SSD);
+//! - the JSON of the department's API for children's social care (CSC).
+//!
 //! How the returns are interpreted:
 //! - `DATE_PLACED` is the day of the decision to place for adoption, not of the placement.
 //! - A child is identified by the reference that the council uses in its returns, stored as text.
@@ -28,9 +34,9 @@ pub mod format;
 mod heading;
 mod identity;
 mod intake;
-pub mod invented;
 mod ledger;
 mod linked;
+mod list_facts;
 mod merge;
 mod names;
 mod onto;
@@ -47,7 +53,6 @@ mod spool;
 mod ssd;
 mod survey;
 mod table;
-mod told;
 mod unread;
 mod years;
 
@@ -63,6 +68,7 @@ pub use checks::check as check_history;
 pub use delivered::Behind;
 pub use files::{Content, Conversion, Isolation, SourceFile, convert_workbook, isolate_workbooks};
 pub use identity::Identity;
+pub use list_facts::{SourceFact, SourceFacts, reconcile};
 pub use merge::Child;
 pub use onto::{Years, onto};
 pub use plans::{PlanReading, PlanText};
@@ -73,7 +79,6 @@ pub use refresh::{
 };
 pub use ssd::complete_from as ssd_complete_from;
 pub use ssd::{LastExtract, SsdPeriod};
-pub use told::{SourceFact, SourceFacts, reconcile};
 pub use years::YearFrom;
 
 use report::{Issue, Section};

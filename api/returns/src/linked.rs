@@ -13,6 +13,7 @@ use super::dates;
 use super::files::Budget;
 use super::format::Table;
 use super::intake::{Column, text_in};
+use super::ledger::RowAt;
 use super::spool::{Queue, StoredRow};
 use super::ssd::{Cases, Contents, ESTIMATED_BIRTH, Id, Ids};
 
@@ -45,11 +46,12 @@ pub(super) struct Links {
 impl Linked {
     pub(super) fn hold(
         &mut self,
-        (section, number): (usize, u32),
+        at: &RowAt,
         table: Table,
         cells: &[(usize, Cow<'_, str>)],
         column: impl Fn(&usize) -> Option<Column>,
-        (budget, scratch): (&mut Budget, &Path),
+        budget: &mut Budget,
+        scratch: &Path,
     ) -> io::Result<()> {
         let named = cells.iter().filter_map(|(place, text)| Some((column(place)?.name, &**text)));
         self.contents.add(table, named);
@@ -81,7 +83,9 @@ impl Linked {
             |place: &usize| column(place).is_some_and(|it| it.is_read() && it.name != "CHILD");
         let read = cells.iter().filter(|(place, _)| is_read(place));
         let cells = read.map(|(place, text)| (*place, &**text)).chain([(0, period)]).collect();
-        let size = self.waiting.add(&StoredRow { key: child, section, number, cells }, scratch)?;
+        let size = self
+            .waiting
+            .add(&StoredRow { key: child, section: at.section, number: at.row, cells }, scratch)?;
         if table == Table::SsdPermanence {
             self.permanence.push((child.to_owned(), period.to_owned()));
         }
@@ -97,7 +101,7 @@ impl Linked {
             None => periods.values().flatten().map(|id| reference_key(id)).collect(),
         };
         let settle = |(value, period): (String, String)| {
-            // The row may have a legacy id. Given to another child, it would count as deleted.
+            // The row may have a legacy id. If it were given to another child, its own child's record would count as deleted.
             if reference.is_none() {
                 let of_period = periods.get(&period).cloned().flatten();
                 return of_period.or(people.contains(&reference_key(&value)).then_some(value));

@@ -19,11 +19,11 @@ use super::episodes::{drop_corrected, fill};
 use super::format::Table;
 use super::identity::Identity;
 use super::ledger::{Ledger, RowAt};
-use super::parts::{Part, Parts};
+use super::list_facts::{self, SourceFacts};
+use super::parts::{RowContent, SourceRows};
 use super::records::{Header, Record};
 use super::report::{Action, Rule};
 use super::ssd::SsdPeriod;
-use super::told::{self, SourceFacts};
 
 /// A child with everything that the files contain about it.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -48,7 +48,7 @@ pub struct Child {
     pub(super) places: Vec<(usize, u32)>,
     /// Rows with a date of birth that no other row confirms.
     pub(super) unchecked: Vec<((usize, u32), NaiveDate)>,
-    /// The tables that have rows of the child, with the day in the name of their file.
+    /// The tables that have rows of the child, each with the day in its file's name.
     pub(super) pieces: BTreeMap<Piece, Option<NaiveDate>>,
     /// The tables in which a row of the child was refused.
     pub(super) doubts: BTreeSet<Piece>,
@@ -64,7 +64,7 @@ pub struct Child {
     pub(super) row_ids: BTreeMap<Table, BTreeSet<String>>,
     /// The completed assessments of an SSD extract.
     pub(super) assessments: Vec<SsdPeriod>,
-    /// The ids of the child's families in it.
+    /// The ids of the child's families in an SSD extract.
     pub(super) families: BTreeSet<String>,
     pub(super) allocations: Vec<Allocation>,
     /// The latest involvement of a reviewing officer.
@@ -214,13 +214,13 @@ pub(super) fn child(mut rows: Rows, ledger: &mut Ledger) -> Child {
     // The sort is stable: rows of the same year stay in the order of files. Rows of an unknown year come first, so that
     // a row of any known year wins.
     rows.sort_by_key(|(at, _)| ledger.year(at));
-    let (mut returned, mut lists) = (Parts::default(), Vec::new());
-    let mut others: BTreeMap<Teller, Parts> = BTreeMap::new();
+    let (mut returned, mut lists) = (SourceRows::default(), Vec::new());
+    let mut others: BTreeMap<Teller, SourceRows> = BTreeMap::new();
     let (mut assessments, mut families) = (Vec::new(), BTreeSet::new());
     for (at, (mut part, facts)) in rows {
         match &part {
-            Part::Assessment(period) => assessments.push(*period),
-            Part::Family(id) => families.extend([id.clone()]),
+            RowContent::Assessment(period) => assessments.push(*period),
+            RowContent::Family(id) => families.extend([id.clone()]),
             _ => {}
         }
         if !facts.known.is_empty() {
@@ -228,7 +228,7 @@ pub(super) fn child(mut rows: Rows, ledger: &mut Ledger) -> Child {
         }
         match ledger.table(&at).map(Table::source) {
             Some(Teller::Ssda903) => {
-                if let Part::Episode(new, _) = &mut part
+                if let RowContent::Episode(new, _) = &mut part
                     && (new.legal_status.is_none()
                         || new.placement.is_none()
                         || new.start.is_none())
@@ -239,7 +239,7 @@ pub(super) fn child(mut rows: Rows, ledger: &mut Ledger) -> Child {
                 }
                 returned.add(at, part);
             }
-            // A list has only facts.
+            // An Annex A list gives only facts, and no history.
             Some(Teller::AnnexA) | None => {}
             Some(source) => others.entry(source).or_default().add(at, part),
         }
@@ -258,7 +258,7 @@ pub(super) fn child(mut rows: Rows, ledger: &mut Ledger) -> Child {
     }) {
         lists.retain(|(at, _)| ledger.table(at) != Some(Table::SsdClaEpisodes));
     }
-    let facts = told::together(lists, ledger);
+    let facts = list_facts::together(lists, ledger);
     Child { assessments, families, sex, history, others, facts, ..Child::default() }
 }
 

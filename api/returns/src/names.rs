@@ -30,7 +30,7 @@ impl Hint {
     }
 }
 
-/// The hint in a path: from the file name, or else from the nearest folder that has one.
+/// The year that a path hints at: in the file name, or else in the nearest folder that has a hint.
 pub(super) fn hint(path: &str) -> Option<Hint> {
     let parts: Vec<&str> = path.split(['/', '\\']).collect();
     let is_short = |part: &str| part.len() == 2 && part.bytes().all(|b| b.is_ascii_digit());

@@ -22,7 +22,7 @@ pub fn onto(
     new: CareHistory,
     years: &Years,
 ) -> (CareHistory, Vec<Issue>) {
-    let mut laying = Laying { reference, years, issues: Vec::new() };
+    let mut laying = Overlay { reference, years, issues: Vec::new() };
     let mut history = CareHistory {
         date_of_birth: new.date_of_birth.or(stored.date_of_birth),
         episodes: laying.lay(Table::Episodes, stored.episodes, new.episodes),
@@ -48,13 +48,14 @@ pub fn onto(
     (history, laying.issues)
 }
 
-struct Laying<'a> {
+/// The state of a merge, in which the new import is laid over the stored history.
+struct Overlay<'a> {
     reference: &'a str,
     years: &'a Years,
     issues: Vec<Issue>,
 }
 
-impl Laying<'_> {
+impl Overlay<'_> {
     fn lay<T: Repeated>(&mut self, table: Table, stored: Vec<T>, new: Vec<T>) -> Vec<T> {
         let none = BTreeSet::new();
         let again = self.years.get(&table).unwrap_or(&none);

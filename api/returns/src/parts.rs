@@ -1,4 +1,5 @@
-//! Builds the history of one source from its rows. Some sources store in several tables what the return has in one.
+//! Builds a child's history from the rows of one source. An SSD extract has episodes, legal statuses and placements in separate
+//! tables, which are joined here into episodes like those of the SSDA903 return.
 //!
 //! How the sources are interpreted:
 //! - The legal status of an episode is the one in force on its first day. If several are in force, a placement order
@@ -24,7 +25,7 @@ use super::ssd::SsdPeriod;
 
 /// The content of one row.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub(super) enum Part {
+pub(super) enum RowContent {
     Header(Header),
     /// An episode, with the name of its placement. Missing values are taken from the other tables.
     Episode(Episode, Option<String>),
@@ -86,7 +87,7 @@ impl Since<Home> {
 
 /// The rows of one child in one source, by their content.
 #[derive(Default)]
-pub(super) struct Parts {
+pub(super) struct SourceRows {
     pub(super) headers: Vec<(RowAt, Header)>,
     pub(super) episodes: Vec<(RowAt, Episode, Option<String>)>,
     statuses: Vec<Since<LegalStatus>>,
@@ -102,23 +103,23 @@ pub(super) struct Parts {
     pub(super) asylum: Vec<(RowAt, Option<NaiveDate>)>,
 }
 
-impl Parts {
-    pub(super) fn add(&mut self, at: RowAt, part: Part) {
+impl SourceRows {
+    pub(super) fn add(&mut self, at: RowAt, part: RowContent) {
         match part {
-            Part::Header(header) => self.headers.push((at, header)),
-            Part::Episode(episode, home) => self.episodes.push((at, episode, home)),
-            Part::LegalStatus(status) => self.statuses.push(status),
-            Part::Placement(name, home) => self.homes.push((name, home)),
-            Part::Review(review) => self.reviews.push((at, review)),
-            Part::AdoptionDecision(decision) => self.decisions.push((at, decision)),
-            Part::Adoption(adoption) => self.adoptions.push((at, adoption)),
-            Part::PreviousPermanence(option) => self.previous.push((at, option)),
-            Part::NoPreviousPermanence => self.no_previous.push((at, ())),
-            Part::Missing(stretch) => self.missing.push((at, stretch)),
-            Part::SocialWorker(stretch) => self.workers.push((at, stretch)),
-            Part::LibertyOrder(stretch) => self.liberty.push((at, stretch)),
-            Part::AsylumEnd(day) => self.asylum.push((at, day)),
-            Part::Assessment(_) | Part::Family(_) | Part::Nothing => {}
+            RowContent::Header(header) => self.headers.push((at, header)),
+            RowContent::Episode(episode, home) => self.episodes.push((at, episode, home)),
+            RowContent::LegalStatus(status) => self.statuses.push(status),
+            RowContent::Placement(name, home) => self.homes.push((name, home)),
+            RowContent::Review(review) => self.reviews.push((at, review)),
+            RowContent::AdoptionDecision(decision) => self.decisions.push((at, decision)),
+            RowContent::Adoption(adoption) => self.adoptions.push((at, adoption)),
+            RowContent::PreviousPermanence(option) => self.previous.push((at, option)),
+            RowContent::NoPreviousPermanence => self.no_previous.push((at, ())),
+            RowContent::Missing(stretch) => self.missing.push((at, stretch)),
+            RowContent::SocialWorker(stretch) => self.workers.push((at, stretch)),
+            RowContent::LibertyOrder(stretch) => self.liberty.push((at, stretch)),
+            RowContent::AsylumEnd(day) => self.asylum.push((at, day)),
+            RowContent::Assessment(_) | RowContent::Family(_) | RowContent::Nothing => {}
         }
     }
 

@@ -1,10 +1,11 @@
-//! Plain tables of a council's own spreadsheets. The caller knows their headings, so their rows are handed over as text.
+//! Plain tables are a council's own spreadsheets, such as a list of staff. This crate does not know their headings: the caller
+//! claims a sheet by its heading, and gets its rows as text.
 
 use std::borrow::Cow;
 
 use chrono::NaiveDate;
 
-use crate::dates::{self, Order, Written};
+use crate::dates::{self, DateCell, Order};
 use crate::plans::{self, PlanReading};
 use crate::report::Rule;
 use crate::{cells, described};
@@ -21,7 +22,7 @@ pub type Translation = Box<dyn Fn(&[&str]) -> Vec<String>>;
 pub struct Claimed {
     /// Whether the row is the heading of a plain table.
     pub is_plain: bool,
-    /// For this row and all below it, if it is the heading of a return or list.
+    /// If the row is the heading of a return or list in the council's own words: the translation for it and all rows below.
     pub translation: Option<Translation>,
 }
 
@@ -87,14 +88,15 @@ pub enum NoDay {
 }
 
 impl Dates {
-    /// For dates that come one by one. One that can be two days is not read.
+    /// For dates that are not in a table. A date that can be read in both orders is refused.
     pub const UNKNOWN_ORDER: Self = Self(None);
 
-    /// People type these tables, so one or two dates with the month first do not show the order of the others.
+    /// Determines the order from a table's cells. People type these tables, so one or two dates with the month first do not
+    /// show the order of the others.
     pub fn of<'c>(cells: impl Iterator<Item = &'c str>) -> Self {
         let (mut day, mut month) = (0_usize, 0_usize);
         for cell in cells {
-            if let Written::Numbers { day_first, month_first } = dates::written(cell) {
+            if let DateCell::Numbers { day_first, month_first } = dates::written(cell) {
                 day += usize::from(month_first.is_none());
                 month += usize::from(day_first.is_none());
             }
@@ -114,7 +116,7 @@ impl Dates {
         let written = dates::written(text);
         match (written, self.0) {
             _ if written.is_placeholder() => Err(NoDay::Placeholder),
-            (Written::Numbers { day_first: Some(_), month_first: Some(_) }, None) => {
+            (DateCell::Numbers { day_first: Some(_), month_first: Some(_) }, None) => {
                 Err(NoDay::Ambiguous)
             }
             (_, order) => written.day(order.unwrap_or(Order::DayFirst)).ok_or(NoDay::Invalid),

@@ -15,7 +15,7 @@ use permanence_core::care::{Coverage, Teller};
 
 use super::annex_a::USUALLY_FILLED;
 use super::cells::reference_key;
-use super::dates::{self, Order, Written};
+use super::dates::{self, DateCell, Order};
 use super::delivered::{Deliveries, Piece};
 use super::drawn;
 use super::files::{self, SourceFile};
@@ -26,12 +26,12 @@ use super::merge::Child;
 use super::onto::Years;
 use super::plain::{self, Claimed, HeadingCheck};
 use super::records::Row;
-use super::references::{self, Named};
+use super::references::{self, ReferencedRow};
 use super::refresh::Holds;
 use super::report::{Action, Issue, Rule, Section};
 use super::spool::{self, Spool, StoredRow};
 use super::ssd::LastExtract;
-use super::years::{self, Doubt, Part, Verdict};
+use super::years::{self, Doubt, TableDates, Verdict};
 
 /// From this number of rows on, a column without any value does not mean that no child has one.
 const MIN_ROWS: u32 = 10;
@@ -54,7 +54,7 @@ pub struct ImportReader {
     holds: Holds,
     /// Whether an SSD extract has no usable `ssd_person`.
     lacks_people: bool,
-    /// The latest large SSD extract with this one, and whether this one has been the same for too long.
+    /// The council's latest large SSD extract after this import, and whether the extract has been unchanged for too long.
     extract: Option<(LastExtract, bool)>,
     deliveries: Deliveries,
     ages: Vec<deliveries::Age>,
@@ -139,7 +139,7 @@ pub fn open_mapped(
         reader.add_section(place, verdict);
         reader.drop_empty_columns(place);
     }
-    // A table that waits for a confirmation has linked the ids.
+    // A table of people that waits for a confirmation has still linked the ids.
     reader.lacks_people = lacks_people(&reader.drafts, intake.expects_people)
         && !reader.holds.held.contains_key(&Piece::of(Table::SsdPerson));
     if let Some(digest) = digest {
@@ -156,7 +156,7 @@ fn judge(drafts: &[Draft], context: &Context<'_>) -> Vec<Option<Verdict>> {
     };
     let parts = drafts.iter().filter(is_judged).filter_map(|draft| {
         let Draft { file, year_cell, stated, survey, .. } = draft;
-        Some(Part {
+        Some(TableDates {
             file,
             cell: year_cell.as_deref(),
             stated: *stated,
@@ -164,7 +164,7 @@ fn judge(drafts: &[Draft], context: &Context<'_>) -> Vec<Option<Verdict>> {
             survey,
         })
     });
-    let parts: Vec<Part<'_>> = parts.collect();
+    let parts: Vec<TableDates<'_>> = parts.collect();
     let mut verdicts = years::judge(&parts, context.today, context.earlier).into_iter();
     let verdict = |draft: &Draft| match draft.table.filter(|_| is_judged(&draft))?.source() {
         Teller::Ssda903 => verdicts.next(),
@@ -233,7 +233,7 @@ impl ImportReader {
         });
     }
 
-    /// Takes a column of list 8 for missing if it is empty for all of many children: the export did not fill it.
+    /// Treats a column of list 8 as missing if it is empty for all of many children: the export did not fill it.
     fn drop_empty_columns(&mut self, place: usize) {
         let Some(draft) = self.drafts.get_mut(place).filter(|it| {
             it.table == Some(Table::AnnexAList8) && it.refusal.is_none() && it.read >= MIN_ROWS
@@ -311,7 +311,7 @@ impl ImportReader {
             row.cells.iter().any(|(place, text)| {
                 let column = self.drafts.get(row.section).and_then(|it| *it.columns.get(*place)?);
                 column.is_some_and(Column::is_date)
-                    && !matches!(dates::written(text), Written::Blank | Written::Unusable)
+                    && !matches!(dates::written(text), DateCell::Blank | DateCell::Unusable)
             })
         };
         let key = rows.first().map_or("", |row| row.key);
@@ -320,7 +320,7 @@ impl ImportReader {
     }
 
     /// The row with its position. Returns `None` if its table was rejected or its reference is not a reference.
-    fn named<'a>(&mut self, row: StoredRow<'a>, is_word: bool) -> Option<Named<'a>> {
+    fn named<'a>(&mut self, row: StoredRow<'a>, is_word: bool) -> Option<ReferencedRow<'a>> {
         let draft = self.drafts.get(row.section)?;
         let table = draft.table.filter(|_| draft.refusal.is_none())?;
         let name = |place: usize| Some(draft.columns.get(place).copied()??.name);
@@ -329,7 +329,7 @@ impl ImportReader {
         let is_list = table.source() == permanence_core::care::Teller::AnnexA
             || table == Table::SsdPermanence;
         let blanks = draft.columns.iter().flatten().filter(|_| is_list).map(|it| (it.name, ""));
-        let named = Named {
+        let named = ReferencedRow {
             at: RowAt { section: row.section, row: row.number, child: None },
             table,
             row: Row(cells.chain(blanks).collect()),

@@ -7,15 +7,15 @@ use permanence_core::care::{CodedValue, CollectionYear, LegalStatus, PartialDate
 use super::annex_a;
 use super::cells;
 use super::csc;
-use super::dates::{self, Written};
+use super::dates::{self, DateCell};
 use super::described;
 use super::format::{Format, Standing, Table};
 use super::ledger::{Ledger, RowAt};
-use super::parts::Part;
+use super::list_facts::Facts;
+use super::parts::RowContent;
 use super::plans::PlanReading;
 use super::report::{Action, Rule, Severity};
 use super::ssd;
-use super::told::Facts;
 use super::unread::Unread;
 
 mod faults;
@@ -29,7 +29,7 @@ pub(super) struct Header {
 }
 
 /// What a row adds to the history of its source, and its facts.
-pub(super) type Record = (Part, Facts);
+pub(super) type Record = (RowContent, Facts);
 
 /// One row: its non-empty cells, by column.
 #[derive(Debug, Clone, Default)]
@@ -64,12 +64,12 @@ pub(super) fn read(table: Table, row: &Row<'_>, at: &RowAt, ledger: &mut Ledger)
     let mut cells = Cells { row, at, ledger, unread: Vec::new() };
     cells.check(table)?;
     let (part, mut facts) = match table {
-        Table::AnnexAList8 => (Part::Nothing, annex_a::looked_after(&mut cells)?),
-        Table::AnnexAList10 => (Part::Nothing, annex_a::adoption(&mut cells)?),
+        Table::AnnexAList8 => (RowContent::Nothing, annex_a::looked_after(&mut cells)?),
+        Table::AnnexAList10 => (RowContent::Nothing, annex_a::adoption(&mut cells)?),
         Table::SsdClaEpisodes => ssd::episode(&mut cells)?,
         Table::SsdPerson => ssd::person(&mut cells)?,
         Table::SsdPermanence => ssd::permanence(&mut cells)?,
-        Table::SsdClaCarePlan => (Part::Nothing, ssd::care_plan(&mut cells)?),
+        Table::SsdClaCarePlan => (RowContent::Nothing, ssd::care_plan(&mut cells)?),
         Table::CscChildren => csc::child(&mut cells)?,
         Table::CscAdoptions => csc::adoption(&mut cells)?,
         _ => (read_part(table, &mut cells)?, Facts::default()),
@@ -80,21 +80,23 @@ pub(super) fn read(table: Table, row: &Row<'_>, at: &RowAt, ledger: &mut Ledger)
 }
 
 /// Reads a row of a table that gives no facts.
-fn read_part(table: Table, cells: &mut Cells<'_>) -> Option<Part> {
+fn read_part(table: Table, cells: &mut Cells<'_>) -> Option<RowContent> {
     match table {
-        Table::Header => Some(Part::Header(cells.header())),
-        Table::Episodes => Some(Part::Episode(cells.episode()?, None)),
-        Table::Reviews => cells.review().map(Part::Review),
-        Table::Uasc => Some(Part::AsylumEnd(cells.day_or_none("DUC", Rule::AsylumEndInvalid))),
-        Table::Ad1 => Some(Part::Adoption(cells.adoption())),
-        Table::PlacedForAdoption => cells.adoption_decision().map(Part::AdoptionDecision),
+        Table::Header => Some(RowContent::Header(cells.header())),
+        Table::Episodes => Some(RowContent::Episode(cells.episode()?, None)),
+        Table::Reviews => cells.review().map(RowContent::Review),
+        Table::Uasc => {
+            Some(RowContent::AsylumEnd(cells.day_or_none("DUC", Rule::AsylumEndInvalid)))
+        }
+        Table::Ad1 => Some(RowContent::Adoption(cells.adoption())),
+        Table::PlacedForAdoption => cells.adoption_decision().map(RowContent::AdoptionDecision),
         Table::PreviousPermanence => {
             let previous = cells.previous_permanence();
-            Some(previous.map_or(Part::NoPreviousPermanence, Part::PreviousPermanence))
+            Some(previous.map_or(RowContent::NoPreviousPermanence, RowContent::PreviousPermanence))
         }
-        Table::Missing => cells.missing().map(Part::Missing),
-        Table::SocialWorkers => cells.social_worker().map(Part::SocialWorker),
-        Table::LibertyOrders => cells.liberty_order().map(Part::LibertyOrder),
+        Table::Missing => cells.missing().map(RowContent::Missing),
+        Table::SocialWorkers => cells.social_worker().map(RowContent::SocialWorker),
+        Table::LibertyOrders => cells.liberty_order().map(RowContent::LibertyOrder),
         Table::SsdLegalStatus => ssd::status(cells),
         Table::SsdClaPlacement => ssd::placement(cells),
         Table::SsdClaReviews => ssd::review(cells),
@@ -200,7 +202,7 @@ impl Cells<'_> {
     /// A date, in the date order of the file.
     pub(super) fn day(&self, column: &str) -> Cell<NaiveDate> {
         match dates::written(self.row.text(column)) {
-            Written::Blank => Cell::Blank,
+            DateCell::Blank => Cell::Blank,
             written if written.is_placeholder() && self.is_end(column) => Cell::Blank,
             written => written.day(self.ledger.order(self.at)).map_or(Cell::Unusable, Cell::Value),
         }
@@ -220,7 +222,7 @@ impl Cells<'_> {
         self.day(column).value().or_else(|| self.refuse(rule, column))
     }
 
-    /// The same with one rule for an empty cell and another for an invalid date.
+    /// Like [`Self::required_day`], with one rule for an empty cell and another for an invalid date.
     pub(super) fn given_day(
         &mut self,
         column: &str,

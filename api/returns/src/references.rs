@@ -16,7 +16,7 @@ use super::ssd;
 
 /// A row with the reference as the file spells it.
 #[derive(Debug, Clone)]
-pub(super) struct Named<'a> {
+pub(super) struct ReferencedRow<'a> {
     pub(super) at: RowAt,
     pub(super) table: Table,
     pub(super) row: Row<'a>,
@@ -24,10 +24,10 @@ pub(super) struct Named<'a> {
 
 /// The rows of one child.
 #[derive(Debug, Clone)]
-pub(super) struct Whose<'a> {
+pub(super) struct ChildRows<'a> {
     /// The longest spelling of the reference.
     pub(super) reference: String,
-    pub(super) rows: Vec<Named<'a>>,
+    pub(super) rows: Vec<ReferencedRow<'a>>,
     pub(super) identity: Identity,
     /// Rows with a date of birth that no other row confirms.
     pub(super) unchecked: Vec<((usize, u32), NaiveDate)>,
@@ -35,14 +35,14 @@ pub(super) struct Whose<'a> {
 
 /// Separates children whose references differ only in leading zeros and case. Rows that may be about either child, or
 /// about a different one, are rejected and reported.
-pub(super) fn apart<'a>(rows: Vec<Named<'a>>, ledger: &mut Ledger) -> Vec<Whose<'a>> {
+pub(super) fn apart<'a>(rows: Vec<ReferencedRow<'a>>, ledger: &mut Ledger) -> Vec<ChildRows<'a>> {
     let births = births(&rows, ledger);
     let different: BTreeSet<NaiveDate> = births.values().copied().collect();
     if births.len() < 2 || different.len() < 2 {
         let reference = fullest(&rows);
         return vec![of_child(rows, reference, ledger)];
     }
-    let mut children: BTreeMap<String, Vec<Named<'a>>> = BTreeMap::new();
+    let mut children: BTreeMap<String, Vec<ReferencedRow<'a>>> = BTreeMap::new();
     for named in rows {
         let spelling = named.row.text("CHILD");
         if births.contains_key(spelling) {
@@ -54,12 +54,12 @@ pub(super) fn apart<'a>(rows: Vec<Named<'a>>, ledger: &mut Ledger) -> Vec<Whose<
     children.into_iter().map(|(reference, rows)| of_child(rows, reference, ledger)).collect()
 }
 
-fn born(named: &Named<'_>, ledger: &Ledger) -> Option<NaiveDate> {
+fn born(named: &ReferencedRow<'_>, ledger: &Ledger) -> Option<NaiveDate> {
     dates::written(named.row.text("DOB")).day(ledger.order(&named.at))
 }
 
 /// Dates of birth by spelling of the reference, from the tables of children.
-fn births<'a>(rows: &[Named<'a>], ledger: &Ledger) -> BTreeMap<&'a str, NaiveDate> {
+fn births<'a>(rows: &[ReferencedRow<'a>], ledger: &Ledger) -> BTreeMap<&'a str, NaiveDate> {
     rows.iter()
         .filter(|named| named.table == Table::Header)
         .filter_map(|named| Some((named.row.text("CHILD"), born(named, ledger)?)))
@@ -67,7 +67,7 @@ fn births<'a>(rows: &[Named<'a>], ledger: &Ledger) -> BTreeMap<&'a str, NaiveDat
 }
 
 /// The longest spelling, because no program adds zeros. Spellings in tables of children or episodes take precedence.
-fn fullest(rows: &[Named<'_>]) -> String {
+fn fullest(rows: &[ReferencedRow<'_>]) -> String {
     let best = rows
         .iter()
         .map(|named| (named.table.opens_case(), named.row.text("CHILD")))
@@ -96,9 +96,13 @@ fn repeats_birth(table: Table) -> bool {
 
 /// Excludes the rows of other children. Each return and each other source is compared with those before it, as if they
 /// were imported one by one. A single row of the return with another date of birth has a mistyped reference.
-fn of_child<'a>(rows: Vec<Named<'a>>, reference: String, ledger: &mut Ledger) -> Whose<'a> {
-    // A row of Annex A stands alone; the tables of the other sources depend on each other.
-    let extract = |named: &Named<'_>, ledger: &Ledger| {
+fn of_child<'a>(
+    rows: Vec<ReferencedRow<'a>>,
+    reference: String,
+    ledger: &mut Ledger,
+) -> ChildRows<'a> {
+    // Each row of Annex A is judged alone; the tables of the other sources depend on each other.
+    let extract = |named: &ReferencedRow<'_>, ledger: &Ledger| {
         let source = named.table.source();
         let row = (source == Teller::AnnexA).then_some((named.table, named.at.row));
         (source, ledger.year(&named.at), row)
@@ -143,5 +147,5 @@ fn of_child<'a>(rows: Vec<Named<'a>>, reference: String, ledger: &mut Ledger) ->
             kept.push(named);
         }
     }
-    Whose { reference, rows: kept, identity, unchecked }
+    ChildRows { reference, rows: kept, identity, unchecked }
 }

@@ -25,6 +25,7 @@ pub enum Severity {
     Error,
 }
 
+/// What the import did about an issue.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 #[derive(IntoStaticStr)]
@@ -64,6 +65,7 @@ impl Action {
     }
 }
 
+/// One entry of an import's report.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Issue {
     pub file: String,
@@ -102,7 +104,7 @@ pub struct Section {
     /// The day up to which the table counts as complete.
     #[serde(default)]
     pub last_day: Option<NaiveDate>,
-    /// Number of children with a row in it.
+    /// Number of children with a row in the table.
     #[serde(default)]
     pub children: u32,
 }
@@ -173,6 +175,7 @@ rules! {
     FileIgnored = "file_ignored", Notice, "This is a lock file of a spreadsheet, or a file of the operating system.";
     FileUnreadable = "file_not_readable", Error, "The file is incomplete or damaged.";
     FileNotUtf8 = "file_not_utf8", Notice, "The file is not UTF-8; it was read as Windows-1252.";
+    FileUtf16WithoutMark = "file_utf16_without_mark", Error, "The file is UTF-16 without a byte order mark. Save it as UTF-8; in Excel, choose CSV UTF-8.";
     FileIsDocument = "file_is_document", Error, "This is a document (PDF, Word or RTF). Send the table that it was made from.";
     FileIsPage = "file_is_web_page", Error, "This is a web page, whatever its name says. Save it as a workbook or as CSV.";
     FileCompressed = "file_compressed", Error, "This compression format is not supported. Send the files themselves, or one zip file.";

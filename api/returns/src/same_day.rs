@@ -14,7 +14,8 @@ use crate::report::Rule;
 /// The episodes of one child, each with the name of its placement.
 type Rows = Vec<(RowAt, Episode, Option<String>)>;
 
-/// Leaves out each episode of no length that another one of its day continues. That one takes over how the day began.
+/// Drops each episode that begins and ends on one day, if another episode of that day continues it. The remaining episode takes
+/// over the reason for the start.
 pub(super) fn combined(rows: Rows, ledger: &mut Ledger) -> Rows {
     let day = |at: &RowAt, it: &Episode| (ledger.year(at), ledger.drawn_on(at), it.started_on);
     let ranks = rows.iter().map(|(at, it, _)| (day(at, it), rank(it)));

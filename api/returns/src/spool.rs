@@ -16,27 +16,27 @@ const MAX_BYTES_IN_MEMORY: usize = 64 << 10;
 /// Rows, distributed over parts by child.
 pub(super) struct Spool {
     folder: PathBuf,
-    parts: Vec<Part>,
+    parts: Vec<Partition>,
     line: Vec<u8>,
 }
 
 /// Rows that are read back in the order in which they were added, a block at a time.
 #[derive(Default)]
 pub(super) struct Queue {
-    part: Part,
+    part: Partition,
     line: Vec<u8>,
     next: u64,
 }
 
 #[derive(Default)]
-struct Part {
+struct Partition {
     file: Option<File>,
     /// The sizes of the blocks in the file. Each contains whole rows.
     blocks: VecDeque<usize>,
     gathered: Vec<u8>,
 }
 
-impl Part {
+impl Partition {
     fn add(&mut self, line: &[u8], folder: &Path) -> io::Result<()> {
         if self.gathered.len() + line.len() > MAX_BYTES_IN_MEMORY {
             let file = match &mut self.file {
@@ -77,7 +77,7 @@ impl Spool {
         let count = (bytes / BYTES_PER_PART + 1).min(MAX_PARTS);
         Self {
             folder: folder.to_owned(),
-            parts: (0..count).map(|_| Part::default()).collect(),
+            parts: (0..count).map(|_| Partition::default()).collect(),
             line: Vec::new(),
         }
     }

@@ -6,7 +6,7 @@ use std::collections::{BTreeMap, BTreeSet, HashSet};
 use chrono::NaiveDate;
 use permanence_core::care::CollectionYear;
 
-use super::dates::{Order, Written};
+use super::dates::{DateCell, Order};
 use super::format::Role;
 
 /// A child in care has a review at least once in this many days.
@@ -46,11 +46,11 @@ struct Day {
     within: u32,
     starts: u32,
     drawn: u32,
-    /// Whether one of them is not a review. Only reviews are recorded before they happen.
+    /// Whether any date of this day is not that of a review. Only reviews are recorded before they happen.
     has_event: bool,
 }
 
-/// What the dates of a table say about the day in its name.
+/// The evidence that a table's dates give for or against the day in its file name.
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) struct Evidence {
     earlier: u32,
@@ -73,7 +73,7 @@ pub(super) struct Tally {
 
 /// The order in which a table writes day and month, according to its dates.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub(super) enum Shown {
+pub(super) enum OrderEvidence {
     /// Only one order makes all dates valid, apart from typing errors.
     One(Order),
     /// Both orders make all dates valid.
@@ -84,8 +84,8 @@ pub(super) enum Shown {
 
 impl Survey {
     /// Adds a cell that should contain a date.
-    pub(super) fn note(&mut self, written: Written, role: Option<Role>, is_review: bool) {
-        if let Written::Numbers { day_first, month_first } = written {
+    pub(super) fn note(&mut self, written: DateCell, role: Option<Role>, is_review: bool) {
+        if let DateCell::Numbers { day_first, month_first } = written {
             self.only_day_first += u32::from(month_first.is_none());
             self.only_month_first += u32::from(day_first.is_none());
         }
@@ -127,14 +127,14 @@ impl Survey {
         }
     }
 
-    pub(super) fn order(&self) -> Shown {
+    pub(super) fn order(&self) -> OrderEvidence {
         // More exceptions than these suggest joined exports, whose ambiguous dates would be misread.
         let are_mistyped = |few: u32, many: u32| few <= many / 100 || (few == 1 && many >= 3);
         match (self.only_day_first, self.only_month_first) {
-            (0, 0) => Shown::Either,
-            (many, few) if are_mistyped(few, many) => Shown::One(Order::DayFirst),
-            (few, many) if are_mistyped(few, many) => Shown::One(Order::MonthFirst),
-            _ => Shown::Neither,
+            (0, 0) => OrderEvidence::Either,
+            (many, few) if are_mistyped(few, many) => OrderEvidence::One(Order::DayFirst),
+            (few, many) if are_mistyped(few, many) => OrderEvidence::One(Order::MonthFirst),
+            _ => OrderEvidence::Neither,
         }
     }
 
@@ -146,7 +146,7 @@ impl Survey {
         before.filter(|day| !dates.has_event && self.stops(order, *day, last)).or(Some(last))
     }
 
-    /// Whether a list has so many dates up to `from` that it cannot lack any up to `to` by chance.
+    /// Whether a list stops at `from`: it has so many dates up to that day that it cannot lack any up to `to` by chance.
     pub(super) fn stops(&self, order: Order, from: NaiveDate, to: NaiveDate) -> bool {
         let days = self.up_to(order, from).rev().filter(|(_, dates)| dates.drawn > 0);
         let busy: i64 =
@@ -228,7 +228,7 @@ mod tests {
     use super::super::dates::written;
     use super::*;
 
-    fn order(cells: &[&str]) -> Shown {
+    fn order(cells: &[&str]) -> OrderEvidence {
         let mut survey = Survey::default();
         for cell in cells {
             survey.note(written(cell), Some(Role::Within), false);
@@ -238,10 +238,10 @@ mod tests {
 
     #[test]
     fn one_unambiguous_cell_decides_the_order_of_all() {
-        assert_eq!(order(&["03/02/2025", "2025-12-31"]), Shown::Either);
-        assert_eq!(order(&["03/02/2025", "13/02/2025"]), Shown::One(Order::DayFirst));
-        assert_eq!(order(&["03/02/2025", "01/30/2014"]), Shown::One(Order::MonthFirst));
-        assert_eq!(order(&["13/02/2025", "01/30/2014"]), Shown::Neither);
-        assert_eq!(order(&["13/13/2025", "x"]), Shown::Either);
+        assert_eq!(order(&["03/02/2025", "2025-12-31"]), OrderEvidence::Either);
+        assert_eq!(order(&["03/02/2025", "13/02/2025"]), OrderEvidence::One(Order::DayFirst));
+        assert_eq!(order(&["03/02/2025", "01/30/2014"]), OrderEvidence::One(Order::MonthFirst));
+        assert_eq!(order(&["13/02/2025", "01/30/2014"]), OrderEvidence::Neither);
+        assert_eq!(order(&["13/13/2025", "x"]), OrderEvidence::Either);
     }
 }

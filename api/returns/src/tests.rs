@@ -204,6 +204,8 @@ fn a_faulty_file_is_rejected_as_a_whole() {
         (no_end.to_owned(), "column_required", Some("DEC")),
         (format!("Name,{}", &EPISODES[6..]), "column_required", Some("CHILD")),
         ("%PDF-1.7\n".to_owned(), "file_is_document", None),
+        ("C\0H\0I\0L\0D\0".to_owned(), "file_utf16_without_mark", None),
+        ("\0C\0H\0I\0L\0D".to_owned(), "file_utf16_without_mark", None),
         (
             "<html><table><tr><td>CHILD</td></tr></table></html>".to_owned(),
             "file_is_web_page",

@@ -5,7 +5,7 @@ use chrono::NaiveDate;
 use permanence_core::care::GROUPS;
 
 use super::format::Table;
-use super::told::SourceFact;
+use super::list_facts::SourceFact;
 use super::{annex_a, csc, ssd};
 
 /// Columns, each with the facts that depend on it.
@@ -21,7 +21,7 @@ impl Unread {
         Self(unread.map(|(_, names)| *names).collect())
     }
 
-    /// Adds these facts from the child's row in the list of an earlier day, unless the new row contradicts them.
+    /// Copies the unread facts from the child's row in an earlier list, unless the new row contradicts them.
     pub(super) fn fill(&self, facts: &mut Vec<SourceFact>, earlier: &[SourceFact], day: NaiveDate) {
         if !continues(facts, earlier, day) {
             return;

@@ -18,26 +18,27 @@ use serde::{Deserialize, Serialize};
 use super::dates::Order;
 use super::format::Table;
 use super::names::{self, Hint};
-use super::survey::{Shown, Survey, Tally, Years};
+use super::survey::{OrderEvidence, Survey, Tally, Years};
 
+/// How the collection year of a table was determined.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
 pub enum YearFrom {
     Stated,
-    /// Its reviews, or the ends of its episodes, are in that year.
+    /// The table's reviews, or the ends of its episodes, are in that year.
     Dates,
-    /// Its dates allow several years, and its name refers to one of them.
+    /// The table's dates allow several years, and its name refers to one of them.
     Name,
-    /// Its dates allow several years; this is the year of the latest one.
+    /// The table's dates allow several years; this is the year of the latest date.
     LatestDate,
-    /// It has no dates that show a year; the other files are of this year.
+    /// The table has no dates that show a year; the other files are of this year.
     OtherFiles,
 }
 
 /// A table whose year and date order are to be determined.
-pub(super) struct Part<'a> {
+pub(super) struct TableDates<'a> {
     pub(super) file: &'a str,
-    /// The text in its column for the year.
+    /// The text in the table's column for the year.
     pub(super) cell: Option<&'a str>,
     pub(super) stated: Option<CollectionYear>,
     pub(super) table: Table,
@@ -64,11 +65,11 @@ impl Verdict {
 pub(super) enum Doubt {
     /// Some dates have the day first, others have the month first.
     OrderMixed,
-    /// Its dates are valid in either order, and the other files use different orders.
+    /// The table's dates are valid in either order, and the other files use different orders.
     OrderUnknown,
-    /// It may belong to one of several years, and one of these is already imported.
+    /// The table may belong to one of several years, and one of these is already imported.
     YearUnknown,
-    /// Its name refers to another year than its dates. The table is still used.
+    /// The table's name refers to another year than its dates. The table is still used.
     NameDiffers,
 }
 
@@ -82,9 +83,9 @@ impl Doubt {
 /// folder.
 type Key<'a> = (Option<Hint>, &'a str);
 
-fn keys<'a>(parts: &[Part<'a>]) -> Vec<Key<'a>> {
+fn keys<'a>(parts: &[TableDates<'a>]) -> Vec<Key<'a>> {
     let tables = parts.iter().counts_by(|part| book(part.file));
-    let key = |part: &Part<'a>| {
+    let key = |part: &TableDates<'a>| {
         let cell = part.cell.and_then(names::hint);
         let hint = cell.or_else(|| names::hint(part.file));
         let book = book(part.file);
@@ -109,7 +110,11 @@ fn book(name: &str) -> &str {
 }
 
 /// Determines year and date order of all tables of one import.
-pub(super) fn judge(parts: &[Part<'_>], today: NaiveDate, earlier: &Coverage) -> Vec<Verdict> {
+pub(super) fn judge(
+    parts: &[TableDates<'_>],
+    today: NaiveDate,
+    earlier: &Coverage,
+) -> Vec<Verdict> {
     let keys = keys(parts);
     let mut verdicts = orders(parts, &keys);
     let mut groups: BTreeMap<Key<'_>, Vec<usize>> = BTreeMap::new();
@@ -118,7 +123,7 @@ pub(super) fn judge(parts: &[Part<'_>], today: NaiveDate, earlier: &Coverage) ->
     }
     let clock = Clock { today, earlier };
     // Groups whose dates show their year are processed first: the years of the others depend on them.
-    let mut found: Vec<(Vec<usize>, Found)> = Vec::new();
+    let mut found: Vec<(Vec<usize>, YearEvidence)> = Vec::new();
     for (key, places) in groups {
         for places in apart(parts, &verdicts, key, places) {
             let year = clock.year(&together(parts, &verdicts, &places), key.0);
@@ -132,12 +137,12 @@ pub(super) fn judge(parts: &[Part<'_>], today: NaiveDate, earlier: &Coverage) ->
     let certain: BTreeSet<(&str, CollectionYear)> = found
         .iter()
         .filter_map(|(places, found)| match found {
-            Found::Year(year, ..) => Some((folder_of(places), *year)),
+            YearEvidence::Year(year, ..) => Some((folder_of(places), *year)),
             _ => None,
         })
         .collect();
     for (places, found) in &mut found {
-        if let Found::From(first) = *found {
+        if let YearEvidence::From(first) = *found {
             *found = clock.open_ended(first, folder_of(places), &certain);
         }
         for place in places.iter() {
@@ -159,11 +164,12 @@ pub(super) fn judge(parts: &[Part<'_>], today: NaiveDate, earlier: &Coverage) ->
 }
 
 /// The date order of each table: its own, or that of the related tables.
-fn orders(parts: &[Part<'_>], keys: &[Key<'_>]) -> Vec<Verdict> {
-    let shown: Vec<Shown> = parts.iter().map(|part| part.survey.order()).collect();
+fn orders(parts: &[TableDates<'_>], keys: &[Key<'_>]) -> Vec<Verdict> {
+    let shown: Vec<OrderEvidence> = parts.iter().map(|part| part.survey.order()).collect();
     let orders_of = |wanted: Option<&Key<'_>>| {
         let related = shown.iter().zip(keys).filter(|(_, key)| wanted.is_none_or(|it| it == *key));
-        let has = |order: &Order| related.clone().any(|(shown, _)| *shown == Shown::One(*order));
+        let has =
+            |order: &Order| related.clone().any(|(shown, _)| *shown == OrderEvidence::One(*order));
         [Order::DayFirst, Order::MonthFirst].into_iter().filter(has).collect_vec()
     };
     let everywhere = orders_of(None);
@@ -172,9 +178,9 @@ fn orders(parts: &[Part<'_>], keys: &[Key<'_>]) -> Vec<Verdict> {
         .zip(keys)
         .map(|(shown, key)| {
             let (order, doubt) = match shown {
-                Shown::One(order) => (*order, None),
-                Shown::Neither => (Order::DayFirst, Some(Doubt::OrderMixed)),
-                Shown::Either => match (&orders_of(Some(key))[..], &everywhere[..]) {
+                OrderEvidence::One(order) => (*order, None),
+                OrderEvidence::Neither => (Order::DayFirst, Some(Doubt::OrderMixed)),
+                OrderEvidence::Either => match (&orders_of(Some(key))[..], &everywhere[..]) {
                     ([order], _) | ([], [order]) => (*order, None),
                     // The standard order of the return.
                     ([], []) => (Order::DayFirst, None),
@@ -188,7 +194,7 @@ fn orders(parts: &[Part<'_>], keys: &[Key<'_>]) -> Vec<Verdict> {
 
 /// If a group contains the same table for several years, every file is assessed separately.
 fn apart(
-    parts: &[Part<'_>],
+    parts: &[TableDates<'_>],
     verdicts: &[Verdict],
     key: Key<'_>,
     places: Vec<usize>,
@@ -211,7 +217,7 @@ fn apart(
 
 /// The dates of a group. Tables that show the year more reliably come first: a return contains only the episodes of its
 /// own year, while a list of reviews may include earlier years.
-fn together(parts: &[Part<'_>], verdicts: &[Verdict], places: &[usize]) -> [Years; 3] {
+fn together(parts: &[TableDates<'_>], verdicts: &[Verdict], places: &[usize]) -> [Years; 3] {
     let mut years = [Years::new(), Years::new(), Years::new()];
     for place in places {
         if let (Some(part), Some(verdict)) = (parts.get(*place), verdicts.get(*place))
@@ -233,7 +239,7 @@ fn together(parts: &[Part<'_>], verdicts: &[Verdict], places: &[usize]) -> [Year
 
 /// What the dates of a group show.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-enum Found {
+enum YearEvidence {
     Nothing,
     Year(CollectionYear, YearFrom, Option<Doubt>),
     /// This year or a later one.
@@ -241,7 +247,7 @@ enum Found {
     Doubtful,
 }
 
-impl Found {
+impl YearEvidence {
     fn write(self, verdict: &mut Verdict) {
         match self {
             Self::Year(year, from, doubt) => {
@@ -260,7 +266,7 @@ struct Clock<'a> {
 }
 
 impl Clock<'_> {
-    fn year(&self, tables: &[Years; 3], hint: Option<Hint>) -> Found {
+    fn year(&self, tables: &[Years; 3], hint: Option<Hint>) -> YearEvidence {
         let this_year = CollectionYear::holding(self.today);
         let known: Vec<Vec<(CollectionYear, Tally)>> =
             tables.iter().map(|years| past(years, this_year)).collect();
@@ -277,17 +283,17 @@ impl Clock<'_> {
                         *other > year && hint.allows(*other) && tally.within > 0
                     });
                     if begun {
-                        Found::Doubtful
+                        YearEvidence::Doubtful
                     } else {
-                        Found::Year(year, YearFrom::Dates, Some(Doubt::NameDiffers))
+                        YearEvidence::Year(year, YearFrom::Dates, Some(Doubt::NameDiffers))
                     }
                 }
-                _ => Found::Year(year, YearFrom::Dates, None),
+                _ => YearEvidence::Year(year, YearFrom::Dates, None),
             };
         }
         let starts = |years: &Vec<_>| latest(years, |tally| tally.starts);
         let Some(first) = known.iter().find_map(starts) else {
-            return Found::Nothing;
+            return YearEvidence::Nothing;
         };
         let possible = first.first_year()..=this_year.first_year().max(first.first_year());
         let named: Vec<CollectionYear> = possible
@@ -295,9 +301,9 @@ impl Clock<'_> {
             .filter(|year| hint.is_some_and(|hint| hint.allows(*year)))
             .collect();
         match named[..] {
-            [year] => Found::Year(year, YearFrom::Name, None),
-            _ if first >= this_year => Found::Year(first, YearFrom::Dates, None),
-            _ => Found::From(first),
+            [year] => YearEvidence::Year(year, YearFrom::Name, None),
+            _ if first >= this_year => YearEvidence::Year(first, YearFrom::Dates, None),
+            _ => YearEvidence::From(first),
         }
     }
 
@@ -308,7 +314,7 @@ impl Clock<'_> {
         [episodes, reviews, _]: &[Years; 3],
         hint: Option<Hint>,
         shown: Option<CollectionYear>,
-    ) -> Option<Found> {
+    ) -> Option<YearEvidence> {
         let (day, from) = match hint {
             Some(Hint::Drawn(day)) if day <= self.today => (day, YearFrom::Name),
             None => (self.today, YearFrom::Dates),
@@ -327,7 +333,7 @@ impl Clock<'_> {
         };
         // A quiet month has fewer episodes than usual, but not under a quarter.
         (goes_on && shown < Some(year) && i64::from(begun) >= usual / 4)
-            .then_some(Found::Year(year, from, None))
+            .then_some(YearEvidence::Year(year, from, None))
     }
 
     /// The year of files whose dates do not show when it ends: that of the files in the same folder, if they have one
@@ -337,17 +343,17 @@ impl Clock<'_> {
         first: CollectionYear,
         folder: &str,
         certain: &BTreeSet<(&str, CollectionYear)>,
-    ) -> Found {
+    ) -> YearEvidence {
         let later = |year: &CollectionYear| *year >= first;
         let beside = certain.iter().filter(|(other, year)| *other == folder && later(year));
         if let Ok((_, year)) = beside.exactly_one() {
-            return Found::Year(*year, YearFrom::OtherFiles, None);
+            return YearEvidence::Year(*year, YearFrom::OtherFiles, None);
         }
         let mut known = self.earlier.episodes.iter();
         if known.any(later) || certain.iter().any(|(_, year)| later(year)) {
-            Found::Doubtful
+            YearEvidence::Doubtful
         } else {
-            Found::Year(first, YearFrom::LatestDate, None)
+            YearEvidence::Year(first, YearFrom::LatestDate, None)
         }
     }
 }

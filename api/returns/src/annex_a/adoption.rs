@@ -1,11 +1,11 @@
-//! List 10: children whom the council decided to place for adoption.
+//! Reads Annex A list 10: the children whom the council decided to place for adoption.
 
 use permanence_core::PermanenceOption;
 
 use super::{born, family, happened, left};
+use crate::list_facts::Facts;
 use crate::records::Cells;
 use crate::report::Rule;
-use crate::told::Facts;
 use crate::unread::Dependents;
 
 const DECIDED: &str = "DATE_OF_DECISION_THAT_CHILD_SHOULD_BE_PLACED_FOR_ADOPTION";

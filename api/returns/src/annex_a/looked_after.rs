@@ -1,4 +1,4 @@
-//! List 8: looked-after children.
+//! Reads Annex A list 8, the looked-after children, into facts.
 
 use chrono::NaiveDate;
 use permanence_core::PermanenceOption;
@@ -7,10 +7,10 @@ use serde_json::json;
 
 use super::words::{self, Ending};
 use super::{born, family, happened, left};
+use crate::list_facts::Facts;
 use crate::plans::PlanReading;
 use crate::records::{Cell, Cells};
 use crate::report::{Action, Rule};
-use crate::told::Facts;
 use crate::unread::Dependents;
 
 const STARTED: &str = "DATE_STARTED_TO_BE_LOOKED_AFTER";
@@ -27,10 +27,10 @@ const PLACEMENTS: &str = "NUMBER_OF_PLACEMENTS_IN_THE_LAST_12_MONTHS";
 /// It is read only to find the newest of a child's rows.
 pub(crate) const VISITED: &str = "DATE_OF_LAST_SOCIAL_WORK_VISIT";
 
-/// The dates that move on from one extract to the next.
+/// The columns whose dates change over time, and so show which of two extracts is newer.
 pub(crate) const MOVING_DATES: [&str; 6] = [STARTED, CEASED, STATUS_SINCE, REVIEW, PLACED, VISITED];
 
-/// Columns that are used if they can be read. No row is refused, and no list is faulted, because of them.
+/// Columns that are used if they can be read. A fault in them refuses no row and no list.
 pub(crate) const HINTS: [&str; 4] = [PLACEMENTS, VISITED, super::FAMILY, crate::ssd::ADMITTED];
 
 /// The columns that have a value for most children.
@@ -88,7 +88,7 @@ pub(crate) fn looked_after(cells: &mut Cells<'_>) -> Option<Facts> {
                 _ => None,
             };
             left(&mut facts, day, order);
-            // A later review casts doubt on this end.
+            // A review after the end of care suggests that the end is a mistake.
             if let Cell::Value(on) = cells.day(REVIEW)
                 && on > day
                 && Some(on) <= cells.drawn_on()
@@ -246,7 +246,8 @@ fn plan(facts: &mut Facts, started: NaiveDate, cells: &mut Cells<'_>) {
     plan.add_to(facts, if plan == PlanReading::NoPlan { Some(started) } else { cells.drawn_on() });
 }
 
-/// A count that cannot be read leaves the moves "not checked". One placement is no move, and needs no fact.
+/// Reads the number of placements. If it cannot be read, the moves are "not checked". One placement means no move, and needs no
+/// fact.
 fn placement_count(facts: &mut Facts, cells: &Cells<'_>) {
     if let Ok(count @ 2..) = cells.text(PLACEMENTS).trim_end_matches(".0").parse::<u8>() {
         facts.since(cells.drawn_on(), "placements_in_twelve_months", count);

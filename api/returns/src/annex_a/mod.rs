@@ -23,13 +23,13 @@ pub(super) use looked_after::{
 };
 pub(super) use words::{code_by_phrases, is_worded, legal_status, quotable};
 
+use crate::list_facts::Facts;
 use crate::records::Cells;
 use crate::report::{Action, Rule};
-use crate::told::Facts;
 
 const FAMILY: &str = "FAMILY_IDENTIFIER";
 
-/// A text without a number, such as "Unknown", would make siblings of strangers.
+/// Reads the family identifier. A text without a digit, such as "Unknown", is ignored: it would make siblings of strangers.
 fn family(facts: &mut Facts, cells: &Cells<'_>) {
     let is_id =
         |id: &String| crate::cells::is_reference(id) && id.contains(|c| ('1'..='9').contains(&c));
@@ -44,7 +44,7 @@ pub(super) fn born(facts: &mut Facts, cells: &mut Cells<'_>) {
     }
 }
 
-/// The day of an end, unless it is after the day of the list and so only planned or mistyped.
+/// The date in a column, unless it is after the day of the list and so only planned or mistyped.
 fn happened(cells: &mut Cells<'_>, column: &str, day: Option<NaiveDate>) -> Option<NaiveDate> {
     if day > cells.drawn_on() {
         cells.note(Rule::ListEndPlanned, Action::ValueNotUsed, column);
@@ -53,7 +53,7 @@ fn happened(cells: &mut Cells<'_>, column: &str, day: Option<NaiveDate>) -> Opti
     day
 }
 
-/// The period of care ended on this day, with or without an order.
+/// Adds the facts of a period of care that ended on this day, with or without an order.
 fn left(facts: &mut Facts, day: NaiveDate, order: Option<&'static str>) {
     let ended = [
         "became_looked_after_on",

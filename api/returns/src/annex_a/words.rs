@@ -43,7 +43,7 @@ pub(super) struct Home {
 /// How a period of care ended.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub(super) enum Ending {
-    /// It did not end: another episode followed.
+    /// The period did not end: another episode followed.
     NextEpisode,
     /// With an order, identified by the name of its fact.
     Order(&'static str),
@@ -62,7 +62,7 @@ pub(crate) fn is_worded(text: &str) -> bool {
     !text.is_empty() && code::<LegalStatus>(text).is_none()
 }
 
-/// The text of a legal status, with `…` for each word that such texts do not usually have.
+/// The text of a legal status, safe to quote in a report: each unusual word, which could be a name, becomes `…`.
 pub(crate) fn quotable(text: &str) -> String {
     let phrases = words().legal_status.iter().flat_map(|it| it.has.iter().chain([&it.not]));
     let usual = phrases.chain([&words().legal_words]).flat_map(|it| it.split(['|', ' ', '\n']));

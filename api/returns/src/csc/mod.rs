@@ -1,23 +1,22 @@
-//! The child object that councils' systems send to the department's API for children's social care.
-//!
-//! It contains placements and adoption dates, but no legal statuses and no reviews. Records that it marks for removal
-//! (`purge`) are ignored.
+//! Reads the JSON that councils' systems send to the Department for Education's API for children's social care (CSC). It has
+//! one object for each child, with placements and adoption dates, but no legal statuses and no reviews. Records that it marks
+//! for removal (`purge`) are ignored.
 
 use permanence_core::care::{AdoptionDecision, Episode, Stretch};
 use serde_json::{Map, Value};
 
 use crate::annex_a::born;
 use crate::format::Table;
-use crate::parts::Part;
+use crate::list_facts::Facts;
+use crate::parts::RowContent;
 use crate::records::Cells;
 use crate::report::Rule;
-use crate::told::Facts;
 use crate::unread::Dependents;
 
 pub(super) const CHILD: &str = "la_child_id";
 const REFERRAL: &str = "SOCIAL_CARE_EPISODE_ID";
 
-/// Whether a JSON object is such a child.
+/// Whether a JSON object is a child in this format.
 pub(super) fn is_child(object: &Map<String, Value>) -> bool {
     object.contains_key(CHILD)
 }
@@ -66,15 +65,15 @@ fn objects(member: Option<&Value>) -> impl Iterator<Item = &Map<String, Value>> 
     list.iter().filter_map(Value::as_object)
 }
 
-pub(super) fn child(cells: &mut Cells<'_>) -> Option<(Part, Facts)> {
+pub(super) fn child(cells: &mut Cells<'_>) -> Option<(RowContent, Facts)> {
     refuse_purged(cells)?;
     let mut facts = Facts::default();
     born(&mut facts, cells);
     let end = cells.day_or_none("UASC_END_DATE", Rule::AsylumEndInvalid);
-    Some((end.map_or(Part::Nothing, |day| Part::AsylumEnd(Some(day))), facts))
+    Some((end.map_or(RowContent::Nothing, |day| RowContent::AsylumEnd(Some(day))), facts))
 }
 
-pub(super) fn placement(cells: &mut Cells<'_>) -> Option<Part> {
+pub(super) fn placement(cells: &mut Cells<'_>) -> Option<RowContent> {
     refuse_purged(cells)?;
     let started_on = cells.required_day("START_DATE", Rule::StartInvalid)?;
     let ended_on = cells.end_of("END_DATE", started_on, Rule::EndInvalid, Rule::EndBeforeStart)?;
@@ -98,14 +97,14 @@ pub(super) fn placement(cells: &mut Cells<'_>) -> Option<Part> {
         referral: cells.referral(REFERRAL),
         source: cells.source(),
     };
-    Some(Part::Episode(episode, None))
+    Some(RowContent::Episode(episode, None))
 }
 
 /// Date columns of an adoption, with the fact that each sets.
 pub(super) const ADOPTION: Dependents =
     &[("MATCHED_DATE", &["matched_on"]), ("PLACED_DATE", &["placed_for_adoption_on"])];
 
-pub(super) fn adoption(cells: &mut Cells<'_>) -> Option<(Part, Facts)> {
+pub(super) fn adoption(cells: &mut Cells<'_>) -> Option<(RowContent, Facts)> {
     refuse_purged(cells)?;
     let mut facts = Facts::default();
     facts.days(ADOPTION, cells);
@@ -117,16 +116,21 @@ pub(super) fn adoption(cells: &mut Cells<'_>) -> Option<(Part, Facts)> {
         referral: cells.referral(REFERRAL),
         source: cells.source(),
     });
-    let part = decision.map_or(Part::Nothing, Part::AdoptionDecision);
+    let part = decision.map_or(RowContent::Nothing, RowContent::AdoptionDecision);
     Some((part, facts))
 }
 
-pub(super) fn worker(cells: &mut Cells<'_>) -> Option<Part> {
+pub(super) fn worker(cells: &mut Cells<'_>) -> Option<RowContent> {
     refuse_purged(cells)?;
     let started_on = cells.required_day("START_DATE", Rule::WorkerStartInvalid)?;
     let invalid = Rule::WorkerEndInvalid;
     let ended_on = cells.end_of("END_DATE", started_on, invalid, invalid)?;
-    Some(Part::SocialWorker(Stretch { started_on, ended_on, kind: None, source: cells.source() }))
+    Some(RowContent::SocialWorker(Stretch {
+        started_on,
+        ended_on,
+        kind: None,
+        source: cells.source(),
+    }))
 }
 
 /// Returns `None` if the row is marked for removal; the report then has an issue for it.

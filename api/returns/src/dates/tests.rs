@@ -25,7 +25,7 @@ fn unambiguous_formats_are_read_in_every_file() {
         "45691.0",
         " 03.Feb.2025 ",
     ] {
-        assert_eq!(written(text), Written::Day(day("2025-02-03")), "{text}");
+        assert_eq!(written(text), DateCell::Day(day("2025-02-03")), "{text}");
     }
 }
 
@@ -38,7 +38,7 @@ fn ambiguous_numbers_keep_both_readings() {
     }
     let one_way = written("30/01/2014");
     assert_eq!(one_way.day(Order::MonthFirst), None);
-    assert_eq!(written("03/03/2025"), Written::Day(day("2025-03-03")));
+    assert_eq!(written("03/03/2025"), DateCell::Day(day("2025-03-03")));
     assert_eq!(written("31/12/99").day(Order::DayFirst), Some(day("1999-12-31")));
 }
 
@@ -61,9 +61,9 @@ fn texts_that_are_not_dates_are_rejected() {
         "03/02/2025 to 04/02/2025",
         "03/02/0025",
     ] {
-        assert_eq!(written(text), Written::Unusable, "{text}");
+        assert_eq!(written(text), DateCell::Unusable, "{text}");
     }
-    assert_eq!(written("  "), Written::Blank);
+    assert_eq!(written("  "), DateCell::Blank);
 }
 
 #[test]

@@ -1,4 +1,5 @@
-//! The time after a date. Systems that export in UTC write midnight of a summer day as 23:00 on the day before.
+//! Reads the time of day after a date, because it can change the day: systems that export in UTC write midnight of a summer day
+//! as 23:00 on the day before.
 
 use chrono::{NaiveDate, NaiveTime, TimeDelta};
 use permanence_core::calendar::london;
@@ -8,10 +9,10 @@ const ZONES: [(&str, i64); 4] = [("Z", 0), ("UTC", 0), ("GMT", 0), ("BST", 60)];
 
 #[derive(Debug, Clone, Copy, Default)]
 pub(super) enum Time {
-    /// It does not affect the date.
+    /// The time does not affect the date.
     #[default]
     Local,
-    /// This long after the written date began in UTC.
+    /// The time in UTC, counted from the start of the written date.
     Utc(TimeDelta),
 }
 

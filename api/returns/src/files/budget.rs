@@ -1,6 +1,6 @@
 //! Limits for all files of an import together, on everything that stays in memory or on the disk while they are read.
 //!
-//! Sizes in memory are estimates from above. They include the name of the file, because each issue has a copy.
+//! Sizes in memory are upper estimates. They include the name of the file, because each issue has a copy.
 
 use std::collections::HashMap;
 use std::io;
@@ -21,13 +21,14 @@ const MAX_ROWS_OF_CHILD: u32 = 10_000;
 const MAX_LINKED_BYTES: usize = 128 << 20;
 /// Maximum size of the temporary file for the rows that wait for those links.
 const MAX_WAITING_BYTES: usize = 1 << 30;
-/// Maximum memory for one part of the spool, if each of its cells has an issue.
+/// Maximum memory for one part of the spool (the temporary storage of rows), assuming that each of its cells has an issue.
 const MAX_PART_BYTES: usize = 128 << 20;
 /// Maximum memory for the rows of plain tables.
 const MAX_PLAIN_BYTES: usize = 128 << 20;
 /// The memory of a row, an issue or a link, without its texts.
 const RECORD_BYTES: usize = 128;
 
+/// How much of each limit an import has used.
 #[derive(Debug, Default)]
 pub(crate) struct Budget {
     unpacked: u64,
@@ -97,7 +98,8 @@ impl Budget {
     pub(crate) fn row<'c>(
         &mut self,
         file: &str,
-        (child, part): (u64, usize),
+        child: u64,
+        part: usize,
         cells: impl Iterator<Item = &'c str>,
     ) -> io::Result<()> {
         let has_room = self.children.len() < MAX_CHILDREN || self.children.contains_key(&child);
@@ -117,7 +119,7 @@ impl Budget {
 }
 
 impl Intake<'_> {
-    /// Fails if there are too many tables or issues. Those with long texts or many columns count several times.
+    /// Fails if there are too many tables or issues. A table or issue with long texts or many columns counts several times.
     pub(crate) fn check_budget(&mut self) -> io::Result<()> {
         let length = |text: &Option<String>| text.as_ref().map_or(0, String::len);
         let tables = self.budget.tables.of(&self.drafts, |table| {
@@ -183,14 +185,14 @@ mod tests {
     #[test]
     fn the_number_of_references_is_limited() {
         let mut budget = Budget::default();
-        let refused = until_refused(|child| budget.row("", (child, 0), std::iter::empty()));
+        let refused = until_refused(|child| budget.row("", child, 0, std::iter::empty()));
         assert_eq!(refused, Some((500_000, Rule::TooManyChildren)));
     }
 
     #[test]
     fn the_rows_that_are_in_memory_together_are_limited() {
         let (mut budget, text) = (Budget::default(), "x".repeat(1 << 20));
-        let refused = until_refused(|child| budget.row("", (child, 3), std::iter::once(&*text)));
+        let refused = until_refused(|child| budget.row("", child, 3, std::iter::once(&*text)));
         assert_eq!(refused, Some((127, Rule::ImportTooLarge)));
     }
 

@@ -4,7 +4,7 @@ use std::cell::Cell;
 use std::io::{self, Read as _, SeekFrom};
 
 use csv::{Reader, ReaderBuilder, StringRecord, Trim};
-use encoding_rs::{Encoding, WINDOWS_1252};
+use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE};
 
 use super::limits::{Exceeded, MAX_ROW_BYTES, Metered, SheetSize, exceeded};
 use super::unquoted::Unquoted;
@@ -25,7 +25,7 @@ pub(super) fn read(
     encoding: &'static Encoding,
     intake: &mut Intake<'_>,
 ) -> io::Result<()> {
-    if encoding == WINDOWS_1252 {
+    if ![UTF_8, UTF_16LE, UTF_16BE].contains(&encoding) {
         intake.note_file(name, Rule::FileNotUtf8);
     }
     let is_claimed = |row: &StringRecord| {
@@ -123,7 +123,7 @@ fn stated_separator(line: &str) -> Option<u8> {
     (start.eq_ignore_ascii_case("sep=") && separator.is_ascii()).then_some(separator)
 }
 
-/// Whether the row is that line. The separator in it may have split it into two cells.
+/// Whether the row is a `sep=;` line. The separator in that line may have split it into two cells.
 fn is_separator_line(row: &StringRecord) -> bool {
     row.position().is_some_and(|position| position.line() == 1)
         && row

@@ -85,7 +85,7 @@ impl Tables<'_, '_> {
         if csc::is_child(object) {
             let id = object.get_mut(csc::CHILD);
             if let Some(id) = id.filter(|id| id.to_string().len() > MAX_ID_BYTES) {
-                // This is not a reference either, so the rows are reported in the same way.
+                // The replacement is not a valid reference either, so the child's rows are reported as usual.
                 *id = "(too long)".into();
             }
             for (table, row) in csc::rows(object) {

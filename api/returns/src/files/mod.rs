@@ -105,7 +105,7 @@ pub(super) fn read(file: &SourceFile<'_>, intake: &mut Intake<'_>) -> io::Result
     read_any(file.name, &mut *input, intake, true)
 }
 
-/// Lock files of spreadsheets, and the files that operating systems add to folders.
+/// Whether this is the lock file of a spreadsheet, or a file that an operating system adds to folders.
 fn is_of_a_program(path: &str) -> bool {
     let name = path.rsplit(['/', '\\']).next().unwrap_or(path);
     ["~$", ".~lock.", "._"].iter().any(|start| name.starts_with(start))
@@ -129,11 +129,13 @@ fn read_any(
 
 fn read_by_kind(
     name: &str,
-    mut input: &mut dyn Input,
+    input: &mut dyn Input,
     intake: &mut Intake<'_>,
     may_be_zip: bool,
 ) -> io::Result<()> {
-    let encoding = text::encoding(&mut input)?;
+    input.rewind()?;
+    let encoding = text::encoding(&mut *input)?;
+    input.rewind()?;
     let mut start = Vec::new();
     (&mut *input).take(1_024).read_to_end(&mut start)?;
     input.rewind()?;
@@ -148,6 +150,10 @@ fn read_by_kind(
         () if begins(b"%PDF") || begins(b"{\\rtf") => Rule::FileIsDocument,
         () if begins(b"7z\xbc\xaf") || begins(b"Rar!") => Rule::FileCompressed,
         () if begins(b"\x1f\x8b") => Rule::FileCompressed,
+        // In UTF-16 without a byte order mark, every other byte of a heading is zero.
+        () if matches!(text.as_bytes(), [b' '..=b'~', 0, _, 0, ..] | [0, b' '..=b'~', 0, ..]) => {
+            Rule::FileUtf16WithoutMark
+        }
         () if text.is_empty() && start.len() < 1_024 => Rule::FileEmpty,
         () if text.starts_with("<!doctype html") || text.starts_with("<html") => Rule::FileIsPage,
         () if text.starts_with('<') => {

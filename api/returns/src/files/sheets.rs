@@ -27,10 +27,11 @@ static ISOLATION: OnceLock<Isolation> = OnceLock::new();
 pub enum Conversion {
     /// The rows are written, or the reason why there are none.
     Finished,
-    /// It reached its limit of memory or processor time.
+    /// The process reached its limit of memory or processor time.
     LimitReached,
 }
 
+/// One line of the temporary file with a workbook's rows.
 #[derive(Debug, Serialize, Deserialize)]
 pub(super) enum Line {
     /// A sheet with this name begins.
@@ -65,7 +66,7 @@ pub fn convert_workbook(workbook: File, rows: File) -> io::Result<()> {
 
 fn convert_within(room: usize, mut workbook: File, mut rows: File) -> io::Result<()> {
     let mut lines = Lines { out: BufWriter::new(&rows), line: Vec::new(), room };
-    // The library indexes by numbers from the file.
+    // The library can panic on a damaged file, because it uses numbers from the file as indexes.
     let converted = catch_unwind(AssertUnwindSafe(|| workbook::convert(&mut workbook, &mut lines)));
     lines.out.flush()?;
     drop(lines);
@@ -108,7 +109,7 @@ pub(super) fn read(name: &str, input: &mut dyn Input, intake: &mut Intake<'_>) -
     while let Some(line) = lines.next().transpose()? {
         match line {
             Line::Sheet { name: sheet, is_hidden } => {
-                read_sheet(name, (&sheet, is_hidden), &mut lines, intake)?
+                read_sheet(name, &sheet, is_hidden, &mut lines, intake)?
             }
             Line::Refused(id, row) => {
                 let rule = Rule::ALL.iter().copied().find(|rule| rule.id() == id);
@@ -122,7 +123,8 @@ pub(super) fn read(name: &str, input: &mut dyn Input, intake: &mut Intake<'_>) -
 
 fn read_sheet(
     file: &str,
-    (name, is_hidden): (&str, bool),
+    name: &str,
+    is_hidden: bool,
     lines: &mut impl Iterator<Item = io::Result<Line>>,
     intake: &mut Intake<'_>,
 ) -> io::Result<()> {

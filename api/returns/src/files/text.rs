@@ -1,65 +1,52 @@
-//! Decodes text in any supported encoding and with any line endings.
+//! Decodes the text of a file, whatever its encoding and its line endings are.
 
-use std::io::{self, Read, Seek, SeekFrom};
+use std::io::{self, BufRead as _, BufReader, Read};
 
-use encoding_rs::{Encoding, UTF_8, UTF_16BE, UTF_16LE, WINDOWS_1252};
+use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
+use encoding_rs::Encoding;
 use encoding_rs_io::{DecodeReaderBytes, DecodeReaderBytesBuilder};
 
 const CHUNK: usize = 64 << 10;
 
-/// The encoding of a text: according to its byte order mark; else UTF-16 if every other byte is zero; else UTF-8 if all
-/// of the text is valid UTF-8; else Windows-1252, the code page for western Europe.
-pub(super) fn encoding(input: &mut (impl Read + Seek)) -> io::Result<&'static Encoding> {
-    input.seek(SeekFrom::Start(0))?;
-    let mut chunk = vec![0; CHUNK];
-    let mut kept = 0;
-    let mut is_first = true;
-    let found = loop {
-        let Some(free) = chunk.get_mut(kept..) else {
-            break UTF_8;
-        };
-        let read = input.read(free)?;
-        let bytes = chunk.get(..kept + read).unwrap_or_default();
-        if is_first {
-            is_first = false;
-            if let Some((encoding, _)) = Encoding::for_bom(bytes) {
-                break encoding;
-            }
-            if let Some(encoding) = without_mark(bytes) {
-                break encoding;
+/// How many bytes of accented words the detector gets. It is far too slow for a whole file. And the more it reads, the less
+/// [`COUNTRY`] counts: a column with hundreds of `£` signs would look Japanese.
+const SAMPLE_BYTES: usize = 64;
+
+/// The top-level domain that makes the detector prefer Windows-1252. Without it, "Anaïs" is read as "Anaļs".
+const COUNTRY: &[u8] = b"uk";
+
+/// The encoding of a text: that of its byte order mark, or else the detector's guess.
+pub(super) fn encoding(input: impl Read) -> io::Result<&'static Encoding> {
+    let mut input = BufReader::with_capacity(CHUNK, input);
+    if let Some((encoding, _)) = Encoding::for_bom(input.fill_buf()?) {
+        return Ok(encoding);
+    }
+    let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
+    let mut fed = 0;
+    while fed < SAMPLE_BYTES {
+        let chunk = input.fill_buf()?;
+        if chunk.is_empty() {
+            detector.feed(&[], true);
+            break;
+        }
+        for word in accented_words(chunk) {
+            if fed < SAMPLE_BYTES {
+                detector.feed(word, false);
+                fed += word.len();
             }
         }
-        match std::str::from_utf8(bytes) {
-            Ok(_) if read == 0 => break UTF_8,
-            Ok(_) => kept = 0,
-            // A character that is split between two chunks.
-            Err(error) if error.error_len().is_none() && read > 0 => {
-                let valid = error.valid_up_to();
-                let length = bytes.len();
-                chunk.copy_within(valid..length, 0);
-                kept = length - valid;
-            }
-            Err(_) => break WINDOWS_1252,
-        }
-    };
-    input.seek(SeekFrom::Start(0))?;
-    Ok(found)
+        let length = chunk.len();
+        input.consume(length);
+    }
+    Ok(detector.guess(Some(COUNTRY), Utf8Detection::Allow))
 }
 
-/// Detects UTF-16 without a byte order mark: nearly every character of a table is ASCII, so one byte of each pair is
-/// zero.
-fn without_mark(bytes: &[u8]) -> Option<&'static Encoding> {
-    let zeros = |first: usize| bytes.iter().skip(first).step_by(2).filter(|b| **b == 0).count();
-    let (even, odd, most) = (zeros(0), zeros(1), bytes.len() / 4);
-    if bytes.len() < 4 {
-        None
-    } else if odd > most && even < odd / 10 {
-        Some(UTF_16LE)
-    } else if even > most && odd < even / 10 {
-        Some(UTF_16BE)
-    } else {
-        None
-    }
+/// The words with a byte outside ASCII, each with the sign that ends it. Only these differ between the encodings.
+fn accented_words(chunk: &[u8]) -> impl Iterator<Item = &[u8]> {
+    // Checking a whole chunk is much faster than splitting it.
+    let chunk = if chunk.is_ascii() { &[] } else { chunk };
+    let words = chunk.split_inclusive(|byte| byte.is_ascii() && !byte.is_ascii_alphanumeric());
+    words.filter(|word| !word.is_ascii())
 }
 
 /// The text as UTF-8, without its byte order mark.
@@ -138,15 +125,12 @@ impl<R: Read> Read for Lines<R> {
 #[cfg(test)]
 mod tests {
     #![allow(clippy::unwrap_used)]
-    use std::io::Cursor;
-
     use super::*;
 
     fn read(bytes: &[u8]) -> (String, &'static str) {
-        let mut input = Cursor::new(bytes);
-        let encoding = encoding(&mut input).unwrap();
+        let encoding = encoding(bytes).unwrap();
         let mut text = String::new();
-        Lines::new(decoded(input, encoding)).read_to_string(&mut text).unwrap();
+        Lines::new(decoded(bytes, encoding)).read_to_string(&mut text).unwrap();
         (text, encoding.name())
     }
 
@@ -160,14 +144,30 @@ mod tests {
         assert_eq!(read(text.as_bytes()), (text.to_owned(), "UTF-8"));
         assert_eq!(read(&[b"\xef\xbb\xbf", text.as_bytes()].concat()).0, text);
         assert_eq!(read(b"CHILD\t\xe9\n1\t2\n"), (text.to_owned(), "windows-1252"));
-        for (mark, bytes) in [
-            ("\u{feff}", u16::to_le_bytes as fn(u16) -> [u8; 2]),
-            ("", u16::to_le_bytes),
-            ("\u{feff}", u16::to_be_bytes),
-            ("", u16::to_be_bytes),
-        ] {
-            assert_eq!(read(&utf16(&format!("{mark}{text}"), bytes)).0, text);
+        for bytes in [u16::to_le_bytes as fn(u16) -> [u8; 2], u16::to_be_bytes] {
+            assert_eq!(read(&utf16(&format!("\u{feff}{text}"), bytes)).0, text);
         }
+    }
+
+    #[test]
+    fn a_single_accented_name_is_read_wherever_it_is() {
+        let names = "Zoë Siân Renée Seán Chloé O’Brien Müller Ñ £ £50 Anaïs Hélène Loïc Gwenllïan Siôn Éabha João \
+            Peña Søren Çelik Miloš Nicolò ZOË SIÂN O’BRIEN";
+        let rows = "1000001,Wren Example,01/02/2015\n";
+        for name in names.split(' ') {
+            for (before, after) in [(0, ""), (1, " Example\n"), (5_000, ",01/02/2015\n")] {
+                let text = format!("{}2,{name}{after}", rows.repeat(before));
+                let saved = encoding_rs::WINDOWS_1252.encode(&text).0;
+                assert!(read(&saved) == (text.clone(), "windows-1252"), "{name} after {before}");
+                assert!(read(text.as_bytes()) == (text, "UTF-8"), "{name} after {before}");
+            }
+        }
+    }
+
+    #[test]
+    fn many_pound_signs_do_not_garble_a_name() {
+        let text = format!("1,Siân,{}\n", "£50 a week or £ 8 a day; ".repeat(500));
+        assert_eq!(read(&encoding_rs::WINDOWS_1252.encode(&text).0).0, text);
     }
 
     #[test]

@@ -8,7 +8,7 @@ use std::io::{self, BufRead as _, BufReader, Cursor, Read};
 use itertools::Itertools as _;
 
 const QUOTE: u8 = b'"';
-/// More than the reader of rows accepts.
+/// The limit for one line. It is above the limit of the CSV reader, which reports the error.
 const MAX_LINE_BYTES: u64 = 4 << 20;
 
 /// Text in which each stray quotation mark below a line of dashes is quoted.
@@ -36,7 +36,7 @@ impl<R: Read> Unquoted<R> {
         if text.starts_with(b"--") && cells().count() > 1 && cells().all(is_dashes) {
             self.columns = Some(cells().count());
         } else if let Some(columns) = self.columns.filter(|_| text.contains(&QUOTE)) {
-            // With more cells, a pair of marks encloses a separator.
+            // If a line has more cells than the heading, its quotation marks enclose a separator and are not stray.
             let is_unpaired = text.iter().filter(|byte| **byte == QUOTE).count() % 2 == 1;
             if cells().count() == columns || (cells().count() > columns && is_unpaired) {
                 let mut repaired = cells().map(quoted).collect_vec().join(&separator);

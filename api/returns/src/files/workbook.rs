@@ -129,7 +129,7 @@ fn cell_by_cell<R: Read + Seek>(workbook: &mut Xlsx<R>, lines: &mut Lines<'_>) -
     })
 }
 
-/// The same for the binary form of the current format.
+/// Like [`cell_by_cell`], for the binary format (`.xlsb`).
 fn binary_cell_by_cell<R: Read + Seek>(
     workbook: &mut Xlsb<R>,
     lines: &mut Lines<'_>,

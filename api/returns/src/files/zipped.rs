@@ -163,7 +163,8 @@ fn is_of_a_system(path: &str) -> bool {
     path.starts_with("__MACOSX/") || name.starts_with('.') || super::is_of_a_program(name)
 }
 
-/// Only the operating system reports a failure of the disk. It calls a position from a damaged archive invalid input.
+/// Whether an error means that the archive is damaged. A failure of the disk comes from the operating system, but so does
+/// "invalid input" for a position in a damaged archive.
 fn is_of_the_archive(error: &io::Error) -> bool {
     error.raw_os_error().is_none() || error.kind() == io::ErrorKind::InvalidInput
 }

@@ -1,4 +1,5 @@
-//! Adds the rows that were held back, once their children are known.
+//! Adds the rows of an SSD extract to the spool. They were held back until all files were read, because other tables show which
+//! child each row is about.
 
 use std::borrow::Cow;
 use std::io;
@@ -7,7 +8,7 @@ use chrono::NaiveDate;
 use permanence_core::care::Teller;
 
 use super::{Column, Draft, Intake};
-use crate::dates::Written;
+use crate::dates::DateCell;
 use crate::format::Table;
 use crate::linked::Links;
 use crate::report::{Action, Issue, Rule};
@@ -15,8 +16,8 @@ use crate::spool::{self, StoredRow};
 use crate::ssd::{Cases, Id, PERSON_ID};
 
 impl Intake<'_> {
-    /// Call it after all files are read, with the reference and date of birth of each stored case. Returns the
-    /// digest of a large SSD extract.
+    /// Adds the rows that were held back. Call it after all files are read, with the reference and date of birth of each stored
+    /// case. Returns the digest of a large SSD extract.
     pub(crate) fn join(
         &mut self,
         cases: &[(String, Option<NaiveDate>)],
@@ -25,7 +26,7 @@ impl Intake<'_> {
         let Some(mut linked) = self.linked.take() else { return Ok(None) };
         let digest = linked.contents.digest(linked.ids.in_care());
         for (reference, born) in cases {
-            linked.ids.add_known(reference, born.map_or(Written::Blank, Written::Day));
+            linked.ids.add_known(reference, born.map_or(DateCell::Blank, DateCell::Day));
         }
         let cases = match have_legacy_ids {
             true => Cases::WithLegacyIds,

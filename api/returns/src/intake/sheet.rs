@@ -7,7 +7,7 @@ use std::io;
 use super::{Draft, Intake, Next, Refusal};
 use crate::annex_a::USUALLY_FILLED;
 use crate::cells;
-use crate::dates::{self, Written};
+use crate::dates::{self, DateCell};
 use crate::format::{Format, Table};
 use crate::heading::{self, Heading};
 use crate::plain;
@@ -27,7 +27,7 @@ pub(crate) struct SheetIntake<'b, 'a> {
     has_short_row: bool,
     /// The index of each section of the table, by the text in the column for the year.
     sections: BTreeMap<String, usize>,
-    /// The sheet as a plain table; it has headings once they are claimed.
+    /// The sheet as one of the council's own tables. It has headings only if the caller has claimed them.
     plain: plain::Sheet,
     translation: Option<plain::Translation>,
 }
@@ -132,7 +132,7 @@ impl<'b, 'a> SheetIntake<'b, 'a> {
         // Workbooks leave out the empty cells at the end of a row, and so do some programs that write text.
         let length = cells.clone().count();
         let is_short = !self.is_sheet && values.len() > 1 && length < heading.columns.len();
-        // The cut may be directly after a separator.
+        // A row that was cut off may end directly after a separator.
         let whole = length - usize::from(cells.last().is_some_and(str::is_empty));
         for (place, column) in heading.columns.iter().enumerate().skip(whole).filter(|_| is_short) {
             match (heading.table, *column) {
@@ -311,7 +311,7 @@ impl<'b, 'a> SheetIntake<'b, 'a> {
 /// Whether most of these rows have a date among several cells, unlike notes and lists of codes.
 fn has_records(rows: &[Vec<String>]) -> bool {
     let is_date =
-        |cell: &String| !matches!(dates::written(cell), Written::Blank | Written::Unusable);
+        |cell: &String| !matches!(dates::written(cell), DateCell::Blank | DateCell::Unusable);
     let is_record = |row: &&Vec<String>| {
         row.iter().any(is_date) && row.iter().filter(|cell| !cell.is_empty()).count() >= 3
     };

@@ -9,15 +9,15 @@ use itertools::Itertools as _;
 use serde::Deserialize;
 use serde_json::{Map, Value};
 
-use crate::told::Facts;
+use crate::list_facts::Facts;
 
-/// The number of distinct texts that an import lists, and the characters of each.
+/// Maximum number of distinct texts that an import lists, and maximum length of each.
 const MAX_TEXTS: usize = 5_000;
 const MAX_CHARACTERS: usize = 400;
 /// The words that say that several plans are pursued on purpose.
 const PARALLEL: [&str; 3] = ["parallel", "concurrent", "twin track"];
 
-// The tests of this module fail with the default.
+// The published spellings of plans. A test fails if the file cannot be parsed, so the default is never used.
 static SPELLINGS: LazyLock<Spellings> =
     LazyLock::new(|| toml::from_str(include_str!("spellings.toml")).unwrap_or_default());
 
@@ -72,7 +72,7 @@ impl PlanTexts {
         (reading, is_published)
     }
 
-    /// Those to check first, and then the most frequent.
+    /// All texts: first those that an analyst should check, and then by frequency.
     pub(crate) fn all(&self) -> Vec<PlanText> {
         self.0.values().cloned().sorted_by_key(|it| (it.is_published, Reverse(it.rows))).collect()
     }
@@ -81,7 +81,7 @@ impl PlanTexts {
 impl PlanReading {
     /// The option under which [`Self::OrderForCarers`] is stored.
     pub const ORDER_FOR_CARERS: &str = "special_guardianship_or_child_arrangements";
-    /// The same for [`Self::Open`].
+    /// The option under which [`Self::Open`] is stored.
     pub const OPEN: &str = "other";
 
     /// Adds the facts of a plan that applies from a day.
@@ -109,7 +109,7 @@ impl PlanReading {
 }
 
 pub(crate) fn read(text: &str) -> (PlanReading, bool) {
-    // Ticks that were cut short still have the name of every plan.
+    // A cut-off JSON object of ticks still names every plan, so it must not be read by its words.
     if text.contains(['{', '}']) {
         return ticked(text).map_or((PlanReading::NotUnderstood, false), |it| (it, true));
     }

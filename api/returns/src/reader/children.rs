@@ -12,7 +12,7 @@ use crate::child_names;
 use crate::delivered::Piece;
 use crate::format::Table;
 use crate::merge::{self, Child};
-use crate::references::{Named, Whose};
+use crate::references::{ChildRows, ReferencedRow};
 use crate::report::{Action, Issue, Rule};
 use crate::{annex_a, cells, checks, dated, dates, records, ssd};
 
@@ -20,7 +20,7 @@ use crate::{annex_a, cells, checks, dated, dates, records, ssd};
 const CARE_LEAVER_AGE: u32 = 16;
 
 impl ImportReader {
-    pub(super) fn child(&mut self, mut whose: Whose<'_>) -> Child {
+    pub(super) fn child(&mut self, mut whose: ChildRows<'_>) -> Child {
         self.drop_older_copies(&mut whose.rows);
         self.put_newest_first(&mut whose.rows);
         self.drop_older_versions(&mut whose.rows);
@@ -41,7 +41,7 @@ impl ImportReader {
             .clone()
             .filter(|id| cells::reference_key(id) != cells::reference_key(&whose.reference));
         let sections: BTreeSet<usize> = whose.rows.iter().map(|it| it.at.section).collect();
-        for Named { at, table, row } in whose.rows {
+        for ReferencedRow { at, table, row } in whose.rows {
             let drawn_on = self.ages.get(at.section).and_then(|(_, named)| *named);
             pieces.insert(Piece { table, year: self.ledger.year(&at) }, drawn_on);
             let lines = self.ledger.issues.len();
@@ -125,12 +125,12 @@ impl ImportReader {
     }
 
     /// Some tools stack several extracts in one list 8. Of a child's rows about one time in care, the first then counts.
-    fn put_newest_first(&self, rows: &mut [Named<'_>]) {
-        let in_one_list = |one: &Named<'_>, next: &Named<'_>| {
+    fn put_newest_first(&self, rows: &mut [ReferencedRow<'_>]) {
+        let in_one_list = |one: &ReferencedRow<'_>, next: &ReferencedRow<'_>| {
             one.table == Table::AnnexAList8 && one.at.section == next.at.section
         };
         for rows in rows.chunk_by_mut(in_one_list) {
-            rows.sort_by_key(|Named { at, row, .. }| {
+            rows.sort_by_key(|ReferencedRow { at, row, .. }| {
                 let mut days = annex_a::MOVING_DATES
                     .map(|it| Reverse(dates::written(row.text(it)).day(self.ledger.order(at))));
                 days.sort_unstable();
@@ -141,9 +141,9 @@ impl ImportReader {
 
     /// If the child's episodes are in two extracts of one year, the newer extract counts. Other rows are put in the order
     /// of their extracts, so that the newer value wins.
-    fn drop_older_copies(&mut self, rows: &mut Vec<Named<'_>>) {
+    fn drop_older_copies(&mut self, rows: &mut Vec<ReferencedRow<'_>>) {
         let age = |section: usize| self.ages.get(section).and_then(|(day, _)| *day);
-        let latest = |named: &Named<'_>| {
+        let latest = |named: &ReferencedRow<'_>| {
             let years =
                 self.drafts.get(named.at.section)?.survey.years(self.ledger.order(&named.at));
             years.get(&self.ledger.year(&named.at)?)?.last
@@ -160,7 +160,7 @@ impl ImportReader {
             (year.is_some() || complete == Some(*source)) && days.len() > 1
         });
         let ledger = &mut self.ledger;
-        rows.retain(|Named { at, table, .. }| {
+        rows.retain(|ReferencedRow { at, table, .. }| {
             let Some(days) = copies.get(&(table.source(), ledger.year(at))) else { return true };
             let is_newer = |(place, section): (usize, &crate::report::Section)| {
                 section.read > 0
@@ -178,9 +178,11 @@ impl ImportReader {
     }
 
     /// If two SSD extracts have a row with the same id, that of the newer one counts.
-    fn drop_older_versions<'a>(&mut self, rows: &mut Vec<Named<'a>>) {
-        let age = |named: &Named<'a>| self.ages.get(named.at.section).and_then(|(day, _)| *day);
-        let key = |named: &Named<'a>| Some((named.table, ssd::row_id(named.table, &named.row)?));
+    fn drop_older_versions<'a>(&mut self, rows: &mut Vec<ReferencedRow<'a>>) {
+        let age =
+            |named: &ReferencedRow<'a>| self.ages.get(named.at.section).and_then(|(day, _)| *day);
+        let key =
+            |named: &ReferencedRow<'a>| Some((named.table, ssd::row_id(named.table, &named.row)?));
         // The rows are in the order of their extracts, so the newest is collected last.
         let mut newest = BTreeMap::new();
         newest.extend(rows.iter().filter_map(|it| Some((key(it)?, age(it)))));

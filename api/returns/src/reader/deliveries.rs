@@ -1,4 +1,4 @@
-//! What the tables of an import deliver, and up to which day.
+//! Determines which tables an import delivers, and up to which day each is complete.
 
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
@@ -17,7 +17,8 @@ use crate::survey::{DAYS_PER_REVIEW, Tally};
 use crate::{complete, drawn};
 
 impl ImportReader {
-    /// What the import replaces. `confirmed` if the sender accepts that it is older or removes records.
+    /// Builds the [`Refresh`] that merges this import with the stored data. `confirmed` means that the sender accepts that the
+    /// files are older or remove records.
     #[must_use]
     pub fn refresh(&self, earlier: &Coverage, confirmed: bool) -> Refresh {
         Refresh {
@@ -154,7 +155,7 @@ impl ImportReader {
         }
     }
 
-    /// Reports the tables that are not in this import and keep the last day of their year from moving.
+    /// Reports the tables that this import lacks, if they keep their collection year from counting as more complete.
     fn report_lagging(&mut self, earlier: &Coverage) {
         for (piece, delivery) in self.deliveries.iter().filter(|it| it.0.table == Table::Episodes) {
             for table in COMPLETE {
@@ -169,7 +170,7 @@ impl ImportReader {
         }
     }
 
-    /// Reports a declaration that the files give no use for.
+    /// Reports an option of the sender, such as "complete", that applies to none of the files.
     fn report_declared(&mut self) {
         let declared = self.holds.declared;
         let is_ssd = |it: &Draft| it.table.is_some_and(|table| table.source() == Teller::Ssd);

@@ -1,4 +1,4 @@
-//! What an SSD extract shows as a whole.
+//! Checks that concern an SSD extract as a whole, such as whether it has stopped changing or lacks a table.
 
 use std::collections::BTreeMap;
 
@@ -12,7 +12,8 @@ use crate::report::{Action, Issue, Rule};
 use crate::ssd::{LastExtract, Wording};
 
 impl ImportReader {
-    /// Gives an extract that has been the same for too long the last day on which it counted as current.
+    /// Compares the extract with the last one. If it has been unchanged for too long, it keeps the last day on which it counted
+    /// as current.
     pub(super) fn compare_extract(&mut self, digest: String) {
         let is_ssd = self.drafts.iter().map(|it| it.table.map(Table::source) == Some(Teller::Ssd));
         let days = self.ledger.drawn.iter_mut().zip(&mut self.ledger.stated).zip(is_ssd);

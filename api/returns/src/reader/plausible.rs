@@ -19,7 +19,8 @@ const MIN_EXPECTED: i64 = 12;
 const MIN_STACKED: u32 = 5;
 
 pub(super) struct Checks {
-    /// The children who leave care, by table. `None` after the first import: the trial then counts them, and holds them back.
+    /// The children who leave care, by table. `None` after the first import: the comparison with the stored data then counts
+    /// them.
     leaving: Option<BTreeMap<Piece, Losses>>,
 }
 
@@ -40,7 +41,7 @@ impl ImportReader {
         let Some(Checks { leaving: Some(leaving) }) = &mut self.checks else { return };
         let newest = self.coverage.episodes.iter().max().copied();
         for piece in child.pieces.keys().filter(|it| it.table.is_like(Table::Episodes)) {
-            // An earlier year has only those as its last children who left in it.
+            // For an earlier year, only the children who left care in that year are counted.
             let history = child.history_of(piece.table.source());
             if let Some(history) = history.filter(|_| piece.year.is_none() || piece.year == newest)
             {

@@ -3,7 +3,7 @@
 use super::Cells;
 use crate::annex_a::HINTS;
 use crate::cells;
-use crate::dates::{self, Written};
+use crate::dates::{self, DateCell};
 use crate::format::{Format, Table};
 use crate::report::{Action, Rule};
 
@@ -21,7 +21,7 @@ impl Cells<'_> {
                 };
                 self.note(rule, Action::ValueNotUsed, column);
             } else if text.starts_with(|c: char| c.is_ascii_digit())
-                && let written @ Written::Numbers { .. } = dates::written(text)
+                && let written @ DateCell::Numbers { .. } = dates::written(text)
                 && written.day(order).is_none()
                 && !written.is_placeholder()
                 && (column == "DOB" || Format::get().role(table, column).is_some())

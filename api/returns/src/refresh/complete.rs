@@ -68,7 +68,8 @@ impl Refresh {
     /// Whether the child's rows of a table replace a stored record. `first` is from [`first_replaced`].
     pub(super) fn replaces(
         &self,
-        (table, child): (Table, &Child),
+        table: Table,
+        child: &Child,
         first: Option<NaiveDate>,
         stored: &Dated<'_>,
     ) -> bool {

@@ -9,8 +9,8 @@ use serde_json::{Value, json};
 
 use super::plan_history::{SsdPlan, present_plan};
 use crate::PlanReading;
+use crate::list_facts::{SourceFact, looked_after};
 use crate::ssd::SsdPeriod;
-use crate::told::{SourceFact, looked_after};
 use crate::unread::find;
 
 /// The name under which a stored row has its earlier spans.
@@ -41,7 +41,7 @@ impl SourceFact {
     }
 }
 
-/// What the next list needs of a row, for a program that stores none.
+/// The facts of a child's row that the next list needs. `permanence report` keeps these, because it has no database.
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct LastRow {
@@ -68,7 +68,8 @@ impl LastRow {
     }
 }
 
-/// Carries the past of the stored row, which was last true on `seen_on`, into the new one of the day `known_on`.
+/// Copies the history in the stored row into the new row. The stored row was last true on `seen_on`, and the new row on
+/// `known_on`.
 pub fn remember(
     (new, known_on): (&mut Vec<SourceFact>, NaiveDate),
     (old, seen_on): (&[SourceFact], NaiveDate),
@@ -96,7 +97,7 @@ pub fn remember(
     let before = present_plan(old).filter(|(_, on)| *on < known_on);
     if let Some(((option, started_on), (now, _))) = before.zip(present_plan(new)) {
         if option == now && option != PlanReading::OPEN && Some(started_on) > since {
-            // A plan that the list only repeats is no news.
+            // A plan that the list only repeats keeps its first day.
             date_plan(new, Some(started_on));
         } else if ends_plan(&option, &now) {
             spans.push(EarlierSpan::Plan { started_on, ended_on: seen_on, option });

@@ -16,9 +16,9 @@ use crate::dated::{self, Dated};
 use crate::delivered::Piece;
 use crate::episodes;
 use crate::format::Table;
+use crate::list_facts::{self, SourceFact, SourceFacts};
 use crate::onto::{Years, onto};
 use crate::report::{Action, Issue, Rule};
-use crate::told::{self, SourceFact, SourceFacts};
 use crate::unread::column_of;
 
 impl Merging<'_> {
@@ -61,7 +61,7 @@ impl Merging<'_> {
         let first = first_replaced(&has, is_complete);
         let has_row = |it: &Dated<'_>| child.has_row(table, it.source);
         let refresh = self.refresh;
-        let is_replaced = |it: &Dated<'_>| refresh.replaces((table, child), first, it);
+        let is_replaced = |it: &Dated<'_>| refresh.replaces(table, child, first, it);
         let has_recent = had.iter().any(|it| !refresh.is_too_old(table, it));
         let had: Vec<_> = had.into_iter().filter(is_replaced).collect();
         // Without a new record the table can still show that the stored ones were deleted or cancelled.
@@ -142,7 +142,7 @@ impl Merging<'_> {
         }
         let changed_on = self.are_plans_rewritten.then_some(written);
         let history = || History::of(facts, before, changed_on);
-        let in_care_since = told::looked_after(facts, true);
+        let in_care_since = list_facts::looked_after(facts, true);
         let Some(new) = new else {
             // A table that cannot show a missing plan does not take one back either.
             let still_lacks_plan = says_none(facts) && !self.child.has_temporary_plan;
@@ -151,7 +151,7 @@ impl Merging<'_> {
                 && !still_lacks_plan
             {
                 self.known_to(piece, delivered);
-                if told::has_facts(facts) {
+                if list_facts::has_facts(facts) {
                     self.line(piece.table, Rule::RecordWithdrawn, Action::RecordsWithdrawn);
                 }
                 let mut empty = SourceFacts::empty(piece.table, delivered);
@@ -163,7 +163,7 @@ impl Merging<'_> {
             self.keep(piece, Some(before));
             return None;
         };
-        if no_plan.is_some() && told::has_facts(facts) && !says_none(facts) {
+        if no_plan.is_some() && list_facts::has_facts(facts) && !says_none(facts) {
             self.line(piece.table, Rule::RecordWithdrawn, Action::RecordsWithdrawn);
         }
         let mut new = new.clone();
@@ -175,9 +175,9 @@ impl Merging<'_> {
         } else if piece.table == PLANS {
             self.follow_plans(&mut new, Some(history()));
         }
-        let is_same = told::is_same((written, facts), &new);
+        let is_same = list_facts::is_same(written, facts, &new);
         // A child who returned to care has two rows, and the later one may be the one that is lacking.
-        let left = told::looked_after(&new.facts, false).zip(in_care_since);
+        let left = list_facts::looked_after(&new.facts, false).zip(in_care_since);
         let breaks_off = left.is_some_and(|(left, since)| {
             self.is_in_doubt(piece, false) || (left < since && !self.refresh.confirmed)
         });
@@ -189,7 +189,7 @@ impl Merging<'_> {
             self.keep(piece, Some(before));
             return None;
         }
-        if in_care_since.is_some() && told::looked_after(&new.facts, true) > in_care_since {
+        if in_care_since.is_some() && list_facts::looked_after(&new.facts, true) > in_care_since {
             self.line(piece.table, Rule::CareStartMoved, Action::KeptAsItStands);
         }
         for (fact, _) in

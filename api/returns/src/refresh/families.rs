@@ -13,16 +13,16 @@ use permanence_core::contract::fact;
 use sha2::{Digest as _, Sha256};
 
 use super::missing_plans::in_care_since;
+use crate::list_facts::{Facts, SourceFact};
 use crate::merge::Child;
 use crate::ssd::SsdPeriod;
-use crate::told::{Facts, SourceFact};
 
 /// An id that more children with cases share is a placeholder, or a group that is not a family.
 const MAX_CHILDREN: usize = 15;
 /// A child who is so many years younger than the eldest may be the eldest's own child.
 const GENERATION: u32 = 13;
 
-/// Whether the staff of a sibling may learn of a child.
+/// Whether a child's case is restricted, which decides whether the staff of a sibling may learn of the child.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub enum Openness {
     Open,
@@ -55,7 +55,7 @@ struct Member {
     born_on: NaiveDate,
     families: BTreeSet<String>,
     openness: Openness,
-    /// Those of the present time in care, each with its last day.
+    /// The homes of the current time in care, each with its last day.
     homes: Vec<(Home, Option<NaiveDate>)>,
 }
 
@@ -162,7 +162,8 @@ impl Member {
     }
 }
 
-/// A digest, because a readable mark of the younger generation would show that an older child is in care.
+/// The id of a group of siblings. It is a digest, because a readable mark of the younger generation would show that an older
+/// child is in care.
 fn group_id(family: &str, is_younger: bool) -> String {
     let digest = Sha256::digest(format!("{family} {is_younger}"));
     format!("{:016X}", u64::from_be_bytes(digest.first_chunk().copied().unwrap_or_default()))

@@ -1,5 +1,5 @@
-//! The tables of children in care: list 8, and the episodes of a return or an SSD extract. The same rules apply to a child
-//! whom any of them lacks.
+//! Detects children who are missing from a table that should have all children in care: Annex A list 8, or the episodes of a
+//! return or an SSD extract.
 
 use chrono::NaiveDate;
 use permanence_core::care::{Delivery, Teller};
@@ -14,17 +14,17 @@ use crate::report::{Action, Rule};
 /// child in care.
 pub const IN_CARE: &str = "children_in_care";
 
-/// Two such tables that are at most this many days apart are equally new.
+/// Two tables of children in care count as equally new if their days are at most this far apart.
 const SAME_WITHIN_DAYS: i64 = 28;
 
 impl Refresh {
-    /// The day of the council's newest such table that is complete.
+    /// The day of the council's newest complete table of children in care.
     #[must_use]
     pub fn in_care_to(&self) -> Option<NaiveDate> {
         self.tables_in_care().filter_map(|piece| self.complete_to(piece)).max()
     }
 
-    /// That day, if this import brings the table, and knows the child of each row.
+    /// The result of [`Self::in_care_to`], but only if this import brings that table and knows the child of each row.
     #[must_use]
     pub fn brings_in_care_to(&self) -> Option<NaiveDate> {
         let newest = self.in_care_to()?;

@@ -12,15 +12,15 @@ use crate::delivered::Piece;
 use crate::episodes::left_care_on;
 use crate::format::Table;
 use crate::intake::Refusal;
+use crate::list_facts::{self, SourceFact, SourceFacts};
 use crate::report::Rule;
-use crate::told::{self, SourceFact, SourceFacts};
 use crate::unread::{column_of, continues, find};
 
 /// Facts that a child keeps as long as the time in care lasts.
 const LASTING: [&str; 3] = ["has_permanence_plan", "reviews", "legal_status"];
-/// The facts of list 8 that are watched.
+/// The facts of list 8 whose loss is counted.
 const OF_CARE: [&str; 4] = ["has_permanence_plan", "reviews", "legal_status", "placement_type"];
-/// Those of the lists about adoption. They can end, also for several siblings at once.
+/// The facts about adoption whose loss is counted. They can end for good reasons, also for several siblings at once.
 const OF_ADOPTION: [&str; 3] = ["placement_order_on", "matched_on", "placed_for_adoption_on"];
 
 /// More children than in a group of siblings.
@@ -31,11 +31,11 @@ pub(super) const MANY: usize = 10;
 pub(crate) struct Losses {
     /// The number of children who were in care so far.
     in_care: usize,
-    /// The days on which some of them leave. A day on which the child was known to be in care counts as the last such day.
+    /// The days on which those children leave care. Each is at least the last day on which the child was known to be in care.
     leaving: Vec<NaiveDate>,
     /// For each fact, the number of children who had a value, and of those who lose it.
     values: BTreeMap<&'static str, (usize, usize)>,
-    /// The same for the children who had any value from a table of an SSD extract.
+    /// The number of children who had any value from a table of an SSD extract, and of those who lose it.
     had_any: usize,
     lose_all: usize,
 }
@@ -70,7 +70,7 @@ impl Losses {
         let (day, stored) = stored.unzip();
         let stored = stored.unwrap_or_default();
         let left = |facts: &[SourceFact]| {
-            told::looked_after(facts, false)
+            list_facts::looked_after(facts, false)
                 .filter(|_| find(facts, "short_breaks_started_on").is_none())
         };
         if is_open && left(stored).is_none() {
@@ -135,13 +135,13 @@ pub(super) fn watched(
     names.map(|name| (*name, !has(facts, name))).collect()
 }
 
-/// Whether they are an unusual share, and more than a group of siblings.
+/// Whether `part` is an unusual share of `of`, and more children than a group of siblings.
 #[must_use]
 pub const fn is_many(part: usize, of: usize) -> bool {
     part >= MANY && is_unusual(part, of)
 }
 
-/// Whether they are at least three, and more than half.
+/// Whether `part` is at least three, and more than half of `of`.
 #[must_use]
 pub const fn is_majority(part: usize, of: usize) -> bool {
     part >= 3 && part * 2 > of

@@ -12,10 +12,10 @@ use super::{Merging, Refresh, is_majority};
 use crate::delivered::Piece;
 use crate::episodes::left_care_on;
 use crate::format::Table;
+use crate::list_facts::{Facts, SourceFact, SourceFacts};
 use crate::merge::Child;
 use crate::plans::PlanReading;
 use crate::reader::ImportReader;
-use crate::told::{Facts, SourceFact, SourceFacts};
 use crate::unread::find;
 
 pub(super) const PLANS: Table = Table::SsdClaCarePlan;
@@ -35,7 +35,7 @@ pub enum PlanDoubt {
 #[derive(Debug, Default)]
 pub(super) struct MissingPlans {
     due: usize,
-    /// Those whose lack of a plan an earlier import has accepted do not count.
+    /// The children who newly lack a plan. A lack that an earlier import has accepted does not count.
     newly_missing: usize,
 }
 

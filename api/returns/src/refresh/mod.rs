@@ -40,6 +40,7 @@ use crate::format::Table;
 use crate::merge::Child;
 use crate::report::{Action, Issue, Rule};
 
+/// What one import replaces in the stored data: its tables with their last days, and what its sender declared.
 #[derive(Debug, Clone, Default)]
 pub struct Refresh {
     pub earlier: Coverage,
@@ -58,6 +59,7 @@ pub struct Refresh {
     pub(crate) are_new_cases_hidden: bool,
 }
 
+/// The merge of one child's rows with that child's stored data.
 #[derive(Debug)]
 pub struct Merging<'a> {
     refresh: &'a Refresh,
@@ -128,7 +130,7 @@ impl Merging<'_> {
         self.child.allocations.iter().filter(|it| self.is_trusted(it)).cloned().collect()
     }
 
-    /// The same for the reviewing officer, who is its `worker`.
+    /// Like [`Self::allocations`], for the reviewing officer. The officer is in the field `worker`.
     #[must_use]
     pub fn officer(&self) -> Option<Allocation> {
         self.child.officer.clone().filter(|it| self.is_trusted(it))

@@ -8,9 +8,9 @@ use super::missing_plans::in_care_since;
 use super::{Merging, Refresh};
 use crate::delivered::Piece;
 use crate::format::Table;
+use crate::list_facts::{Facts, SourceFact, SourceFacts};
 use crate::merge::Child;
 use crate::ssd::{self, SsdPeriod};
-use crate::told::{Facts, SourceFact, SourceFacts};
 
 pub(super) const ASSESSMENTS: Table = Table::SsdCinAssessments;
 
@@ -30,7 +30,7 @@ impl Child {
 }
 
 impl Refresh {
-    /// Says that the cases which the import creates will be restricted, so that no sibling's record shows them.
+    /// Notes that the cases which the import creates will be restricted, so that no sibling's record may show them.
     pub const fn hide_new_cases(&mut self) {
         self.are_new_cases_hidden = true;
     }
@@ -43,7 +43,7 @@ impl Refresh {
 }
 
 impl Merging<'_> {
-    /// As [`Self::list`], for one of these tables that the import has with this day.
+    /// Like [`Self::list`], for the table of assessments or of families.
     pub(super) fn list_of_periods(
         &mut self,
         table: Table,

@@ -14,11 +14,12 @@ use super::earlier::{IS_ORDER_FOR_CARERS, date_plan};
 use super::missing_plans::{PLAN_DUE, PLANS, in_care_since, says_none};
 use crate::delivered::Piece;
 use crate::episodes::left_care_on;
+use crate::list_facts::{SourceFact, SourceFacts};
 use crate::plans::PlanReading;
-use crate::told::{SourceFact, SourceFacts};
 use crate::unread::find;
 
-/// An option that is changed back so soon was a mistake, even if a new version had it too. A row may lack its option for as long.
+/// An option that is changed back within this time was a mistake, even if a new version of the plan had it too. A row may also
+/// lack its option for this long.
 const CORRECTED_WITHIN: Days = Days::new(14);
 /// How long after its start a new child's plan may reach the tables.
 const ENTERED_WITHIN: Months = Months::new(1);
@@ -27,11 +28,11 @@ const ENTERED_WITHIN: Months = Months::new(1);
 #[derive(Debug, Clone, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 pub struct SsdPlan {
-    /// As in a care event; `None` if the row could not be read.
+    /// The permanence option, as a care event has it; `None` if the row could not be read.
     pub option: Option<String>,
     /// Its first day. For a plan that is not dated, the start of the earliest row that had it.
     pub started_on: NaiveDate,
-    /// Whether an extract showed it begin.
+    /// Whether an extract showed the plan begin, so that its first day is known.
     pub is_dated: bool,
     /// The day of the first extract that had it.
     pub seen_on: NaiveDate,
@@ -51,7 +52,7 @@ pub(super) struct History {
 }
 
 impl SsdPlan {
-    /// The name of the entry of a stored row that has them.
+    /// The name of the entry in which a stored row keeps its plans.
     pub const ENTRY: &str = "plan_history";
 
     /// The plans of a stored row in order, if the last of them is the child's present plan.
@@ -167,7 +168,8 @@ impl History {
 }
 
 impl Merging<'_> {
-    /// Says that the child's stored row of plans is not the one of their first extract. Call it before [`Self::list`].
+    /// Notes that the child's stored row of plans has been replaced since the child's first extract. Call it before
+    /// [`Self::list`].
     pub const fn set_plans_rewritten(&mut self) {
         self.are_plans_rewritten = true;
     }

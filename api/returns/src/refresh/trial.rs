@@ -17,11 +17,11 @@ use crate::delivered::{Behind, Piece};
 use crate::episodes::left_care_on;
 use crate::format::Table;
 use crate::intake::Refusal;
+use crate::list_facts::{self, SourceFact};
 use crate::merge::Child;
 use crate::reader::ImportReader;
 use crate::report::Rule;
 use crate::ssd::LastExtract;
-use crate::told::{self, SourceFact};
 
 /// Whether a loss is more than corrections explain: at least two, and more than one in twenty.
 #[must_use]
@@ -29,6 +29,8 @@ pub const fn is_unusual(lost: usize, of: usize) -> bool {
     lost >= 2 && lost * 20 > of
 }
 
+/// The result of the trial: which tables of an import wait for a confirmation, and what else only a look at all children
+/// shows.
 #[derive(Debug, Clone, Default)]
 pub struct Holds {
     /// Tables that wait for a confirmation, with the reason.
@@ -71,7 +73,7 @@ pub struct Trial {
     today: NaiveDate,
     tables: BTreeMap<Piece, Balance>,
     losses: BTreeMap<Piece, Losses>,
-    /// They are counted apart from the workers, who are in the same table.
+    /// The losses of reviewing officers. They are counted apart from those of social workers, who are in the same table.
     officers: Losses,
     plans: MissingPlans,
     members: Members,
@@ -89,9 +91,9 @@ struct Balance {
     new: usize,
     /// The latest date in the files.
     latest: Option<NaiveDate>,
-    /// The number of children about whom the files have more dates than are stored.
+    /// The number of children for whom the files have more dates than are stored.
     gains: usize,
-    /// The latest stored date of each child about whom they have fewer, and whether a whole record is missing.
+    /// For each child for whom the files have fewer dates: the latest stored date, and whether a whole record is missing.
     losses: Vec<(NaiveDate, bool)>,
 }
 
@@ -125,7 +127,7 @@ impl Trial {
             if piece.year.is_none() {
                 let is_complete = self.refresh.is_complete(piece.table, child);
                 let first = first_replaced(&has, is_complete);
-                had.retain(|it| self.refresh.replaces((piece.table, child), first, it));
+                had.retain(|it| self.refresh.replaces(piece.table, child, first, it));
                 is_shown = is_complete || !had.is_empty();
             }
             if has.is_empty() && !is_shown {
@@ -161,7 +163,7 @@ impl Trial {
         self.add_value(child, table, child.allocations.iter().any(|it| it.table == table));
     }
 
-    /// Adds a child whose stored reviewing officer is from that table.
+    /// Adds a child whose stored reviewing officer is from `ssd_involvements`.
     pub fn add_officer(&mut self, child: &Child) {
         if self.can_lose_value(child, Table::SsdInvolvements) {
             self.officers.value(child.officer.is_some());
@@ -175,7 +177,7 @@ impl Trial {
         }
     }
 
-    /// Values end as a matter of course when a child leaves.
+    /// Whether the loss of a value would count for this child. It is normal for values to end when a child leaves care.
     fn can_lose_value(&self, child: &Child, table: Table) -> bool {
         let last = child.history_of(Teller::Ssd).and_then(|it| it.episodes.last());
         self.refresh.proves_absence(table, child) && last.and_then(left_care_on).is_none()
@@ -212,7 +214,7 @@ impl Trial {
         let facts = |table: Table| stored(table.name()).map(|it| it.1).unwrap_or_default();
         self.plans.add(&self.refresh, child, facts(PLANS));
         for table in OF_FACTS {
-            if told::has_facts(facts(table)) && !says_none(facts(table)) {
+            if list_facts::has_facts(facts(table)) && !says_none(facts(table)) {
                 self.add_value(child, table, child.facts.iter().any(|it| it.list == table.name()));
             }
         }
@@ -281,7 +283,7 @@ impl Trial {
         if own.new > 0 && ends_earlier(&[own], true) {
             return Some(Rule::ExtractOlder.into());
         }
-        // It would make the reviews of all children overdue.
+        // An empty table of reviews in a complete extract would make the reviews of all children overdue.
         if is_complete && piece.table == Table::SsdClaReviews && own.new + own.lost == 0 {
             return Some(Rule::TableEmpty.into());
         }

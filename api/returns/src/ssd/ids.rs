@@ -10,7 +10,7 @@ use std::collections::{HashMap, HashSet};
 use itertools::Itertools as _;
 
 use crate::cells::{is_reference, reference_key};
-use crate::dates::{Order, Written};
+use crate::dates::{DateCell, Order};
 use crate::refresh::is_unusual;
 use crate::spool::hash;
 
@@ -22,9 +22,9 @@ const MAX_IN_CARE: usize = 500_000;
 #[derive(Debug, Default)]
 pub(crate) struct Ids {
     /// Dates of birth from cases and other sources, by the hash of the reference.
-    known: HashMap<u64, Written>,
+    known: HashMap<u64, DateCell>,
     /// The legacy id and the date of birth, by the key of the person id.
-    people: HashMap<String, (String, Written)>,
+    people: HashMap<String, (String, DateCell)>,
     /// The person id by the key of the legacy id; `None` if several people share it, as they do a placeholder.
     owners: HashMap<String, Option<String>>,
     /// Hashes of the person ids that have an episode.
@@ -46,14 +46,14 @@ pub(crate) enum Id {
 }
 
 impl Ids {
-    pub(crate) fn add_known(&mut self, reference: &str, born: Written) {
+    pub(crate) fn add_known(&mut self, reference: &str, born: DateCell) {
         let known = self.known.entry(hash(&reference_key(reference))).or_insert(born);
         if days(born).next().is_some() {
             *known = born;
         }
     }
 
-    pub(crate) fn add_person(&mut self, id: &str, legacy: &str, born: Written) {
+    pub(crate) fn add_person(&mut self, id: &str, legacy: &str, born: DateCell) {
         self.people.insert(reference_key(id), (legacy.to_owned(), born));
         if super::filled(legacy).is_some_and(is_reference) {
             let owner =
@@ -103,7 +103,7 @@ impl Ids {
     /// those from an earlier system have one.
     fn have_legacy_ids(&self) -> bool {
         let is_in_care = |id: &String| self.in_care.contains(&hash(id));
-        let has_one = |(id, (legacy, _)): &(&String, &(String, Written))| {
+        let has_one = |(id, (legacy, _)): &(&String, &(String, DateCell))| {
             is_in_care(id) && self.owner(legacy).is_some()
         };
         let having = self.people.iter().filter(has_one).count();
@@ -152,6 +152,6 @@ impl Ids {
 }
 
 /// The days that a cell can mean; the date order of its file is not known yet.
-fn days(written: Written) -> impl Iterator<Item = chrono::NaiveDate> {
+fn days(written: DateCell) -> impl Iterator<Item = chrono::NaiveDate> {
     [Order::DayFirst, Order::MonthFirst].into_iter().filter_map(move |order| written.day(order))
 }

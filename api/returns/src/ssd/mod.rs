@@ -26,10 +26,10 @@ pub(super) use wordings::{Wording, Wordings};
 
 use crate::annex_a::born;
 use crate::format::Table;
-use crate::parts::{Home, Part, Since};
+use crate::list_facts::Facts;
+use crate::parts::{Home, RowContent, Since};
 use crate::records::{Cell, Cells, Row};
 use crate::report::{Action, Rule};
-use crate::told::Facts;
 
 pub(super) const ADMITTED: &str = "CLAE_ENTERED_CARE_DATE";
 /// Maximum length of a name in a case, and of the id of a record.
@@ -69,11 +69,11 @@ pub(super) fn filled(text: &str) -> Option<&str> {
     (!text.is_empty() && text != PLACEHOLDER && !crate::cells::is_broken(text)).then_some(text)
 }
 
-/// Identifies the child.
-pub(super) fn person(cells: &mut Cells<'_>) -> Option<(Part, Facts)> {
+/// Reads a row of `ssd_person`, which identifies the child.
+pub(super) fn person(cells: &mut Cells<'_>) -> Option<(RowContent, Facts)> {
     let mut facts = Facts::default();
     born(&mut facts, cells);
-    Some((Part::Nothing, facts))
+    Some((RowContent::Nothing, facts))
 }
 
 /// The first and the last day of a period. Returns `None` if the row was rejected because of them.
@@ -82,8 +82,9 @@ fn days(cells: &mut Cells<'_>, from: &str, to: &str) -> Option<(NaiveDate, Optio
     Some((first, cells.end_of(to, first, Rule::RowEndInvalid, Rule::RowEndInvalid)?))
 }
 
-/// An open episode also gives the day of the admission, because an extract has only the last six years.
-pub(super) fn episode(cells: &mut Cells<'_>) -> Option<(Part, Facts)> {
+/// Reads a row of `ssd_cla_episodes`. An open episode also gives the day of the admission, because an extract has only the last
+/// six years.
+pub(super) fn episode(cells: &mut Cells<'_>) -> Option<(RowContent, Facts)> {
     let ended = "CLAE_CLA_EPISODE_CEASED_DATE";
     let (started_on, ended_on) = days(cells, "CLAE_CLA_EPISODE_START_DATE", ended)?;
     let start = cells.coded_in("CLAE_CLA_EPISODE_START_REASON", Rule::StartReasonInvalid);
@@ -111,7 +112,7 @@ pub(super) fn episode(cells: &mut Cells<'_>) -> Option<(Part, Facts)> {
     {
         facts.day("became_looked_after_on", admitted_on);
     }
-    Some((Part::Episode(episode, placement_id(cells, "CLAE_CLA_PLACEMENT_ID")), facts))
+    Some((RowContent::Episode(episode, placement_id(cells, "CLAE_CLA_PLACEMENT_ID")), facts))
 }
 
 /// The key that links an episode to its placement. A spreadsheet may have changed the number in only one of the tables.
@@ -119,18 +120,18 @@ fn placement_id(cells: &Cells<'_>, column: &str) -> Option<String> {
     filled(cells.text(column)).filter(|id| *id != UNKNOWN).map(crate::cells::reference_key)
 }
 
-/// A legal status that does not affect whether a child is looked after is ignored.
-pub(super) fn status(cells: &mut Cells<'_>) -> Option<Part> {
+/// Reads a row of `ssd_legal_status`. A legal status that does not affect whether a child is looked after is ignored.
+pub(super) fn status(cells: &mut Cells<'_>) -> Option<RowContent> {
     let column = "LEGA_LEGAL_STATUS";
     let Some(what) = cells.legal_status(column) else {
         return cells.refuse(Rule::StatusNotOfCare, column);
     };
     let to = "LEGA_LEGAL_STATUS_END_DATE";
     let (from, to) = days(cells, "LEGA_LEGAL_STATUS_START_DATE", to)?;
-    Some(Part::LegalStatus(Since { from, to, what }))
+    Some(RowContent::LegalStatus(Since { from, to, what }))
 }
 
-pub(super) fn placement(cells: &mut Cells<'_>) -> Option<Part> {
+pub(super) fn placement(cells: &mut Cells<'_>) -> Option<RowContent> {
     let to = "CLAP_CLA_PLACEMENT_END_DATE";
     let (from, to) = days(cells, "CLAP_CLA_PLACEMENT_START_DATE", to)?;
     let change = "CLAP_CLA_PLACEMENT_CHANGE_REASON";
@@ -141,10 +142,10 @@ pub(super) fn placement(cells: &mut Cells<'_>) -> Option<Part> {
         change: cells.code_of("REASON_PLACE_CHANGE", change, Rule::PlacementChangeInvalid),
     };
     let name = placement_id(cells, "CLAP_CLA_PLACEMENT_ID");
-    Some(Part::Placement(name, Since { from, to, what }))
+    Some(RowContent::Placement(name, Since { from, to, what }))
 }
 
-pub(super) fn review(cells: &mut Cells<'_>) -> Option<Part> {
+pub(super) fn review(cells: &mut Cells<'_>) -> Option<RowContent> {
     let (held, cancelled) = ("CLAR_CLA_REVIEW_DATE", "CLAR_CLA_REVIEW_CANCELLED");
     if is_yes(cells.text(cancelled)) {
         return cells.refuse(Rule::ReviewNotHeld, cancelled);
@@ -157,25 +158,29 @@ pub(super) fn review(cells: &mut Cells<'_>) -> Option<Part> {
         return cells.refuse(Rule::ReviewNotHeld, held);
     }
     let took_part = "CLAR_CLA_REVIEW_PARTICIPATION";
-    Some(Part::Review(Review {
+    Some(RowContent::Review(Review {
         held_on,
         participation: cells.code_of("REVIEW_CODE", took_part, Rule::ParticipationInvalid),
         source: cells.source(),
     }))
 }
 
-pub(super) fn previous_permanence(cells: &mut Cells<'_>) -> Option<Part> {
+pub(super) fn previous_permanence(cells: &mut Cells<'_>) -> Option<RowContent> {
     let (option, ordered) =
         ("LAPP_PREVIOUS_PERMANENCE_OPTION", "LAPP_PREVIOUS_PERMANENCE_ORDER_DATE");
     let option = cells.code_of("PREV_PERM", option, Rule::PreviousPermanenceInvalid);
     let ordered = cells.partial_day(ordered, Rule::PreviousDateInvalid);
     let Some(option) = option.filter(|option| option != "Z1") else {
-        return Some(Part::Nothing);
+        return Some(RowContent::Nothing);
     };
-    Some(Part::PreviousPermanence(PreviousPermanence { option, ordered, source: cells.source() }))
+    Some(RowContent::PreviousPermanence(PreviousPermanence {
+        option,
+        ordered,
+        source: cells.source(),
+    }))
 }
 
-pub(super) fn missing(cells: &mut Cells<'_>) -> Option<Part> {
+pub(super) fn missing(cells: &mut Cells<'_>) -> Option<RowContent> {
     let to = "MISS_MISSING_EPISODE_END_DATE";
     let (started_on, ended_on) = days(cells, "MISS_MISSING_EPISODE_START_DATE", to)?;
     let column = "MISS_MISSING_EPISODE_TYPE";
@@ -189,7 +194,7 @@ pub(super) fn missing(cells: &mut Cells<'_>) -> Option<Part> {
             None
         }
     };
-    Some(Part::Missing(Stretch {
+    Some(RowContent::Missing(Stretch {
         started_on,
         ended_on,
         kind: kind.map(str::to_owned),

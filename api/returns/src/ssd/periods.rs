@@ -1,14 +1,15 @@
-//! Reads the two optional tables. A child's stored row of each keeps periods, which rules read as care events.
+//! Reads the SSD's two optional tables: assessments and families. A child's stored row of each keeps periods, which rules read
+//! as care events.
 
 use chrono::NaiveDate;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
 
 use crate::cells::{is_reference, reference_key};
-use crate::parts::Part;
+use crate::list_facts::SourceFact;
+use crate::parts::RowContent;
 use crate::records::{Cell, Cells};
 use crate::report::Rule;
-use crate::told::SourceFact;
 use crate::unread::find;
 
 /// A completed assessment, or a time in one home with a sibling.
@@ -20,7 +21,7 @@ pub struct SsdPeriod {
 }
 
 impl SsdPeriod {
-    /// The name of the entry of a stored row that has them.
+    /// The name of the entry in which a stored row keeps its periods.
     pub const ENTRY: &str = "periods";
 
     /// The periods of a stored row, in order.
@@ -44,23 +45,23 @@ impl SsdPeriod {
     }
 }
 
-/// An assessment counts once it is authorised.
-pub(crate) fn assessment(cells: &mut Cells<'_>) -> Option<Part> {
+/// Reads a row of `ssd_cin_assessments`. An assessment counts once it is authorised.
+pub(crate) fn assessment(cells: &mut Cells<'_>) -> Option<RowContent> {
     let (started, authorised) = ("CINA_ASSESSMENT_START_DATE", "CINA_ASSESSMENT_AUTH_DATE");
     let ended_on = match cells.day(authorised) {
         Cell::Unusable => return cells.refuse(Rule::RowEndInvalid, authorised),
         Cell::Value(day) if cells.drawn_on().is_none_or(|drawn| day <= drawn) => day,
-        Cell::Value(_) | Cell::Blank => return Some(Part::Nothing),
+        Cell::Value(_) | Cell::Blank => return Some(RowContent::Nothing),
     };
     // A form that is typed up afterwards starts later than its own date.
     let started_on = cells.day_or_none(started, Rule::ListDateInvalid);
     let started_on = started_on.map_or(ended_on, |day| day.min(ended_on));
-    Some(Part::Assessment(SsdPeriod { started_on, ended_on: Some(ended_on) }))
+    Some(RowContent::Assessment(SsdPeriod { started_on, ended_on: Some(ended_on) }))
 }
 
-/// An id such as -1, 0 or "Unknown" would make siblings of strangers.
-pub(crate) fn family(cells: &Cells<'_>) -> Part {
+/// Reads a row of `ssd_family`. An id such as -1, 0 or "Unknown" is ignored: it would make siblings of strangers.
+pub(crate) fn family(cells: &Cells<'_>) -> RowContent {
     let id = reference_key(cells.text("FAMI_FAMILY_ID"));
     let is_id = is_reference(&id) && id.contains(|c| ('1'..='9').contains(&c));
-    if is_id { Part::Family(id) } else { Part::Nothing }
+    if is_id { RowContent::Family(id) } else { RowContent::Nothing }
 }

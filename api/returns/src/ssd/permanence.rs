@@ -1,13 +1,13 @@
-//! Reads the steps to adoption or another order, and the care plan.
+//! Reads two tables of an SSD extract: `ssd_permanence`, with the steps to adoption or another order, and `ssd_cla_care_plan`.
 
 use permanence_core::PermanenceOption;
 use permanence_core::care::AdoptionDecision;
 
-use crate::parts::Part;
+use crate::list_facts::Facts;
+use crate::parts::RowContent;
 use crate::plans::{PlanReading, is_unticked};
 use crate::records::{Cell, Cells};
 use crate::report::Rule;
-use crate::told::Facts;
 use crate::unread::Dependents;
 
 const DECIDED: &str = "PERM_ADM_DECISION_DATE";
@@ -35,7 +35,7 @@ const ORDERS: [(&str, PermanenceOption<'static>); 3] = [
 
 /// The decision to place for adoption becomes a record. The dates after it become facts, unless the decision was
 /// reversed.
-pub(crate) fn permanence(cells: &mut Cells<'_>) -> Option<(Part, Facts)> {
+pub(crate) fn permanence(cells: &mut Cells<'_>) -> Option<(RowContent, Facts)> {
     let (decided, reversed) = (cells.day(DECIDED), cells.day(REVERSED));
     if decided == Cell::Unusable {
         return cells.refuse(Rule::PlacedInvalid, DECIDED);
@@ -56,7 +56,7 @@ pub(crate) fn permanence(cells: &mut Cells<'_>) -> Option<(Part, Facts)> {
         facts.day(name, day);
     }
     let Some(decided_on) = decided.value() else {
-        return Some((Part::Nothing, facts));
+        return Some((RowContent::Nothing, facts));
     };
     if reversed_on.is_some_and(|day| day < decided_on) {
         return cells.refuse(Rule::CeasedBeforePlaced, REVERSED);
@@ -73,7 +73,7 @@ pub(crate) fn permanence(cells: &mut Cells<'_>) -> Option<(Part, Facts)> {
         referral: None,
         source: cells.source(),
     };
-    Some((Part::AdoptionDecision(decision), facts))
+    Some((RowContent::AdoptionDecision(decision), facts))
 }
 
 /// The current care plan. A plan that has ended is ignored. If it has several options at once, `option` is not set.

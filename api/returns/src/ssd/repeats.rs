@@ -9,7 +9,7 @@ use crate::format::Table;
 
 /// With fewer children, a week can pass without a change.
 const MIN_CHILDREN: usize = 100;
-/// This allows for the holidays at Christmas and Easter.
+/// The longest time for which an extract may stay the same. It allows for the holidays at Christmas and Easter.
 const MAX_UNCHANGED_DAYS: i64 = 5;
 
 /// A digest of all rows that does not depend on their order or their files.
@@ -23,7 +23,7 @@ pub struct LastExtract {
     digest: String,
     /// The day of the first extract with these contents.
     since: NaiveDate,
-    /// The day up to which they count as current.
+    /// The day up to which these contents count as current.
     counts_to: NaiveDate,
 }
 
@@ -46,7 +46,8 @@ impl Contents {
 }
 
 impl LastExtract {
-    /// The latest extract after one of this day, and whether that one has been the same for too long.
+    /// The council's latest extract after importing one with this digest and day, and whether it has been unchanged for too
+    /// long.
     pub(crate) fn after(last: Option<Self>, digest: String, day: NaiveDate) -> (Self, bool) {
         match last {
             Some(last) if day < last.counts_to => (last, false),

@@ -6,7 +6,7 @@ use permanence_core::care::{CodedValue, LegalStatus};
 
 use crate::annex_a::{is_worded, quotable};
 
-/// The number of distinct texts that are listed, and the characters of each. A case system has a few dozen.
+/// Maximum number of distinct texts that are listed, and maximum length of each. A case system has a few dozen texts.
 const MAX_TEXTS: usize = 500;
 const MAX_CHARACTERS: usize = 100;
 

@@ -1,6 +1,7 @@
 //! Returns are imported completely, everything that is not used is reported, and importing the same files again changes
 //! nothing.
 
+mod file_formats;
 mod folders;
 mod forms;
 mod history;

@@ -2,6 +2,7 @@
 //!
 //! `PERMANENCE_SAMPLE_RETURNS` names a folder with one folder for each sample. The samples are not part of this
 //! repository; other tests cover all of their formats.
+#![allow(clippy::unwrap_used, clippy::expect_used, clippy::panic, clippy::indexing_slicing)]
 
 use std::path::{Path, PathBuf};
 

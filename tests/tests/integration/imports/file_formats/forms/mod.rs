@@ -14,7 +14,6 @@ pub enum Encoding {
     Utf8,
     Utf8WithMark,
     Utf16Little,
-    Utf16LittleWithoutMark,
     Utf16Big,
     Windows,
 }
@@ -108,7 +107,6 @@ pub fn saved(table: &Grid, form: &Form) -> Vec<u8> {
         Encoding::Utf8 => text.into_bytes(),
         Encoding::Utf8WithMark => format!("\u{feff}{text}").into_bytes(),
         Encoding::Utf16Little => units(&format!("\u{feff}{text}"), u16::to_le_bytes),
-        Encoding::Utf16LittleWithoutMark => units(&text, u16::to_le_bytes),
         Encoding::Utf16Big => units(&format!("\u{feff}{text}"), u16::to_be_bytes),
         Encoding::Windows => text.chars().map(|c| u8::try_from(u32::from(c)).unwrap()).collect(),
     }

@@ -1,4 +1,5 @@
-//! Facts from lists. A list describes the situation on the day on which it was produced, not the events that led to it.
+//! The facts that come from lists, such as Annex A. A list describes the situation on the day on which it was produced, not the
+//! events that led to it. So its rows become facts as of that day, and not records of a history.
 
 use std::borrow::Cow;
 use std::collections::BTreeMap;
@@ -65,7 +66,7 @@ impl SourceFacts {
 }
 
 impl SourceFact {
-    /// Whether its value is the day of the list, and so moves with each new list.
+    /// Whether the fact's value is the day of the list, and so moves with each new list.
     #[must_use]
     pub fn is_day_of_list(&self) -> bool {
         self.known_on.is_none() && self.name.ends_with("_known_to")
@@ -77,13 +78,13 @@ pub(super) fn looked_after(facts: &[SourceFact], answer: bool) -> Option<NaiveDa
     facts.iter().find(|fact| fact.name == "looked_after" && fact.value == answer)?.holds_from
 }
 
-/// Whether a stored row has more than its history.
+/// Whether a stored row has any fact, apart from the entries that keep its history.
 pub(super) fn has_facts(row: &[SourceFact]) -> bool {
     !row.iter().all(SourceFact::is_history)
 }
 
 /// Whether a row says the same as the stored one, apart from the day of its list.
-pub(super) fn is_same((day, stored): (NaiveDate, &[SourceFact]), new: &SourceFacts) -> bool {
+pub(super) fn is_same(day: NaiveDate, stored: &[SourceFact], new: &SourceFacts) -> bool {
     let is_same = |(old, fact): (&SourceFact, &SourceFact)| {
         (&old.name, old.may_be_earlier, old.known_on)
             == (&fact.name, fact.may_be_earlier, fact.known_on)

@@ -1,6 +1,6 @@
 //! Every kind of cell is read or reported, and the additions of other programs do no harm.
 
-use crate::forms::workbook;
+use super::forms::workbook;
 
 use std::io::{Cursor, Write as _};
 

@@ -3,10 +3,10 @@
 use std::collections::BTreeMap;
 use std::sync::OnceLock;
 
-use crate::forms::{Dates, Encoding, Form, Grid, Names, References, grid, saved, workbook};
+use super::forms::{Dates, Encoding, Form, Grid, Names, References, grid, saved, workbook};
 use chrono::NaiveDate;
 use permanence_core::care::{CareHistory, facts};
-use permanence_returns::invented::{InventOptions, invent};
+use permanence_play::invented::{InventOptions, invent};
 use permanence_returns::report::Severity;
 use permanence_returns::{SourceFile, read};
 use proptest::prelude::*;
@@ -117,7 +117,6 @@ fn any_form(month_first: bool) -> impl Strategy<Value = Form> {
             Encoding::Utf8,
             Encoding::Utf8WithMark,
             Encoding::Utf16Little,
-            Encoding::Utf16LittleWithoutMark,
             Encoding::Utf16Big,
             Encoding::Windows,
         ]),
