@@ -75,7 +75,7 @@ pub use plans::{PlanReading, PlanText};
 pub use reader::{Batch, Context, ImportReader, open, open_mapped};
 pub use refresh::{
     Declared, Holds, IN_CARE, LastRow, Merging, Openness, PlanDoubt, Refresh, SsdPlan, Trial,
-    is_majority, is_many, is_unusual, remember,
+    carry_history, is_majority, is_many, is_unusual,
 };
 pub use ssd::complete_from as ssd_complete_from;
 pub use ssd::{LastExtract, SsdPeriod};

@@ -10,7 +10,7 @@ use permanence_cases::facts::child::Child;
 use permanence_core::Code;
 use permanence_core::weekly::{Reason, Reported};
 use permanence_returns::format::Table;
-use permanence_returns::{LastRow, remember};
+use permanence_returns::{LastRow, carry_history};
 use serde::{Deserialize, Serialize};
 
 use super::lists::Entry;
@@ -70,7 +70,7 @@ impl Carried<'_> {
         let list = Table::AnnexAList8.name();
         let row = child.listed.iter_mut().find(|it| it.list == list)?;
         if let Some(last) = last.filter(|it| it.known_on <= row.known_on) {
-            remember((&mut row.facts, row.known_on), (&last.facts, last.known_on));
+            carry_history(&mut row.facts, row.known_on, &last.facts, last.known_on);
         }
         Some(LastRow::of(&row.facts, row.known_on))
     }

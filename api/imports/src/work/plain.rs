@@ -188,7 +188,7 @@ impl TablesImport<'_, '_> {
             roles_claim: String::new(),
             teams: BTreeSet::new(),
         };
-        Ok(Limits::of(services, council, &sender, Right::ImportsWrite, None, None).await?.hidden)
+        Ok(Limits::of(services, council, &sender, Right::ImportsWrite, None).await?.hidden)
     }
 
     /// Compares and writes these groups of rows, and retries after a conflict with another writer.

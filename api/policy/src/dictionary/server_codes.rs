@@ -210,7 +210,7 @@ const LISTS: &[List] = &[
             date_order_not_known decision_recorded element_too_large episode_not_continued episode_not_linked
             episode_out_of_date extract_older extract_unchanged fact_unknown family_implausible
             file_compressed file_empty file_ignored file_is_document file_is_web_page
-            file_not_readable file_not_recognised file_not_utf8 file_protected former_reference
+            file_not_readable file_not_recognised file_not_utf8 file_protected file_utf16_without_mark former_reference
             formula_without_value full_sync_needed history_begins_earlier id_of_other_child id_repeated
             import_too_large in_care_again in_the_future last_day_assumed last_day_earlier leavers_implausible
             left_care legacy_id_used legal_status_not_of_care legal_status_read

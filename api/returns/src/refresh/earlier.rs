@@ -70,9 +70,11 @@ impl LastRow {
 
 /// Copies the history in the stored row into the new row. The stored row was last true on `seen_on`, and the new row on
 /// `known_on`.
-pub fn remember(
-    (new, known_on): (&mut Vec<SourceFact>, NaiveDate),
-    (old, seen_on): (&[SourceFact], NaiveDate),
+pub fn carry_history(
+    new: &mut Vec<SourceFact>,
+    known_on: NaiveDate,
+    old: &[SourceFact],
+    seen_on: NaiveDate,
 ) {
     let mut spans = old.iter().find_map(SourceFact::earlier_spans).unwrap_or_default();
     // The new row has a past of its own if several lists were read together.

@@ -171,7 +171,7 @@ impl Merging<'_> {
             new.unread.fill(&mut new.facts, facts, before);
         }
         if piece.table == Table::AnnexAList8 {
-            super::earlier::remember((&mut new.facts, new.known_on), (facts, before));
+            super::earlier::carry_history(&mut new.facts, new.known_on, facts, before);
         } else if piece.table == PLANS {
             self.follow_plans(&mut new, Some(history()));
         }

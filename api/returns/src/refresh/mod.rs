@@ -22,7 +22,7 @@ use chrono::NaiveDate;
 use permanence_core::care::{CareHistory, Coverage, Episode, Teller};
 
 pub use complete::Declared;
-pub use earlier::{LastRow, remember};
+pub use earlier::{LastRow, carry_history};
 pub use families::Openness;
 pub use in_care::IN_CARE;
 pub(crate) use losses::Losses;

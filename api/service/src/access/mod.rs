@@ -100,10 +100,8 @@ impl Limits {
         principal: &'a Principal,
         right: Right,
         about: Option<AnyId>,
-        list: Option<AccessList>,
     ) -> LocalBoxFuture<'a, Result<Self, ServiceError>> {
-        let preloaded = Preloaded { list, ..Preloaded::default() };
-        Self::from_preloaded(services, council, principal, right, about, preloaded)
+        Self::from_preloaded(services, council, principal, right, about, Preloaded::default())
     }
 
     /// The records behind these limits, for another permission of the same caller in the same request. They are out of date

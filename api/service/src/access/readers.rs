@@ -12,7 +12,7 @@ use permanence_store::{Conn, StoreError};
 use super::record::{CaseAccess, Loan};
 use super::sealed::Sealed;
 use super::store::with_duplicates;
-use super::store_readers::{access_list_of, all_guarded_case_ids, guards, guards_for_person};
+use super::store_readers::{access_list_of, guards, guards_for_person};
 use crate::audit::kinds::CASE;
 use crate::case_people;
 use crate::fact_sheet::local_day;
@@ -141,16 +141,6 @@ pub(super) fn grants_decide(own: &[CaseAccess], now: DateTime<Utc>) -> bool {
 
 /// The guards of those cases that are restricted, or have had a grant or an exclusion.
 pub type Guards = HashMap<CaseId, Guard>;
-
-/// The guard of each case of a council that has one.
-pub async fn all_guards(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    now: DateTime<Utc>,
-) -> Result<Guards, StoreError> {
-    let ids = all_guarded_case_ids(conn, council).await?;
-    guards(conn, council, &ids, now).await
-}
 
 /// A case that is restricted or has a grant or an exclusion for a person, and whether the person may be named in its [`Guard`].
 /// Only the guards of such cases need to be loaded. A row without a case means that the person has left the council.

@@ -97,16 +97,6 @@ pub(super) async fn has_left(
     Ok(!found.is_empty())
 }
 
-pub(super) async fn all_guarded_case_ids(
-    conn: &mut Conn,
-    council: &CouncilCode,
-) -> Result<Vec<CaseId>, StoreError> {
-    let restricted =
-        cases::table.filter(cases::council.eq(council.as_str())).filter(cases::restricted);
-    let granted = case_access::table.filter(case_access::council.eq(council.as_str()));
-    Ok(on!(conn, load(restricted.select(cases::id).union(granted.select(case_access::case_id))))?)
-}
-
 /// Loads the guards of the cases in a person's list that may name them. The guards answer only for this person: where their own
 /// grants decide, the posts on the case are not loaded.
 pub(super) fn guards_for_person<'a>(

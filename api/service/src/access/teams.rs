@@ -23,7 +23,7 @@ pub async fn has_no_team_case(
     for council in
         principal.councils.iter().filter(|it| services.councils.get(it.as_str()).is_some())
     {
-        let limits = Limits::of(services, council, principal, Right::CasesRead, None, None).await?;
+        let limits = Limits::of(services, council, principal, Right::CasesRead, None).await?;
         // A person who has left sees no case anyway, so their teams are not the cause.
         if limits.has_left {
             continue;

@@ -122,7 +122,9 @@ fn a_plugin_that_keeps_failing_is_taken_out_of_service() {
     }
     assert!(!council.health().serving);
     assert_eq!(ask(&council, "good"), Err(EvaluateError::PluginFailed));
-    let metrics = Councils::from_iter([council]).render_health();
+    let mut metrics = permanence_http::metrics::Metrics::default();
+    permanence_http::server_metrics::add_plugins(&mut metrics, &Councils::from_iter([council]));
+    let metrics = metrics.encode().unwrap();
     assert!(metrics.contains("permanence_plugin_serving{council=\"anytown\"} 0\n"), "{metrics}");
 }
 

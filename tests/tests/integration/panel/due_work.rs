@@ -255,3 +255,46 @@ on_both_databases!(
         assert_eq!(view["booking"]["status"], "listed", "{view}");
     }
 );
+
+on_both_databases!(
+    async fn a_server_with_nothing_to_do_sees_the_late_task_that_another_stores(
+        database: &TestDatabase,
+    ) {
+        let earlier = Day::at(database, "derby", "2026-03-02T09:30:00Z").await;
+        let child = case(&earlier, "CH-1").await;
+        let later = Day::at(database, "derby", "2026-03-05T09:30:00Z").await;
+        let clerk = later.by(Role::PanelAdministrator);
+        let chased = async || {
+            let notices = clerk.tasks("kind=notice&status=open").await;
+            let is_chase =
+                |it: &&Value| it["code"] == "overdue" && it["details"]["code"] == "other_action";
+            notices.iter().filter(is_chase).count()
+        };
+        // The first lists create the council's tasks, and the last one skips that work.
+        for _ in 0..4 {
+            assert_eq!(chased().await, 0);
+        }
+        let action =
+            json!({ "caseId": child, "description": "Visit the carers.", "dueOn": "2026-03-03" });
+        earlier.by(Role::PanelAdministrator).post("/actions", action).created().await;
+        assert_eq!((chased().await, chased().await), (1, 1));
+    }
+
+    async fn a_server_with_nothing_to_do_sees_the_chair_whom_another_appoints(
+        database: &TestDatabase,
+    ) {
+        booked(database).await;
+        let one = Day::at(database, "derby", "2026-03-02T10:00:00Z").await;
+        let other = Day::at(database, "derby", "2026-03-02T10:00:00Z").await;
+        let clerk = one.by(Role::PanelAdministrator);
+        let lacks_chair = async || {
+            let actions = clerk.tasks("kind=action&status=open").await;
+            actions.iter().any(|it| it["code"] == "appoint_chair")
+        };
+        for _ in 0..4 {
+            assert!(lacks_chair().await);
+        }
+        other.by(Role::PanelAdministrator).appoint_chair("test-panel_chair").await;
+        assert!(!lacks_chair().await);
+    }
+);

@@ -1,7 +1,7 @@
 //! A patch of the details of a care event.
 
 use permanence_cases::care_events::record::CareEvent;
-use permanence_cases::care_events::routes::CareEventUpdate;
+use permanence_cases::care_events::views_details::CareEventUpdate;
 use permanence_cases::care_events::views_details::merge;
 use permanence_core::vocabulary::Vocabulary;
 use permanence_service::ServiceError;
