@@ -13,7 +13,9 @@ use std::sync::Arc;
 use chrono::NaiveDate;
 use criterion::{BatchSize, Criterion, Throughput, criterion_group, criterion_main};
 use permanence_api::demo::{InventOptions, invent};
-use permanence_api::plugins::{Asked, Council, Digest, LoadSettings, PinnedLibrary, Source, load};
+use permanence_api::plugins::{
+    Council, Digest, EditionQuestion, LoadSettings, PinnedLibrary, Source, load,
+};
 use permanence_api::returns::{self, SourceFile};
 use permanence_core::care;
 use permanence_core::{Capability, Request};
@@ -92,7 +94,7 @@ fn boundary(criterion: &mut Criterion) {
     group.finish();
 }
 
-fn questions(council: &Council, facts: &[Map<String, Value>]) -> Vec<Asked> {
+fn questions(council: &Council, facts: &[Map<String, Value>]) -> Vec<EditionQuestion> {
     facts.iter().map(|facts| council.read(&request(facts.clone()), day()).unwrap()).collect()
 }
 

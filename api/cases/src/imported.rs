@@ -7,7 +7,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::NaiveDate;
-use permanence_core::care::{Doubt, Teller};
+use permanence_core::care::{Doubt, FactSource};
 use permanence_core::case::Confirmation;
 use permanence_returns::Behind;
 pub use permanence_returns::IN_CARE;
@@ -87,7 +87,7 @@ pub struct Imported {
     /// The sources with a refused row that may contradict the end of the child's care, each with the last day of its
     /// data.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub refused: BTreeMap<Teller, NaiveDate>,
+    pub refused: BTreeMap<FactSource, NaiveDate>,
     /// Whether there is such a refused row. Version 1.1.0 wrote this instead of `refused`.
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub has_refused_row: bool,
@@ -303,7 +303,7 @@ pub fn confirmed_end<'a>(
 
 /// Whether an import created the case, so that a later import can change the child's details.
 pub fn is_imported(case: &Case) -> bool {
-    Teller::of(&case.source) != Teller::Api
+    FactSource::of(&case.source) != FactSource::Api
 }
 
 /// Remembers the reference that a user replaced, so that the next import does not create a second case with it.

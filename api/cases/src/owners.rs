@@ -54,7 +54,7 @@ pub struct Owners {
 
 /// The data of other children that remains in one child's audit log and records after a merge was undone.
 #[derive(Debug, Clone, Default)]
-pub struct Foreign {
+pub struct OtherChildrensData {
     /// The positions of the other children's events in the audit log.
     pub events: BTreeSet<i64>,
     /// The versions of the child's case that also have details of another child.
@@ -76,7 +76,7 @@ pub fn named_by_source(event: &AuditEvent) -> Option<CaseId> {
     why.strip_prefix(SENT_FOR)?.parse().ok()
 }
 
-impl Foreign {
+impl OtherChildrensData {
     pub async fn of(
         conn: &mut Conn,
         council: &CouncilCode,

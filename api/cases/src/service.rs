@@ -2,7 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_core::CouncilCode;
-use permanence_core::care::Teller;
+use permanence_core::care::FactSource;
 use permanence_core::contract::code::SOCIAL_WORKER;
 use permanence_core::identifier::{self, is_same_reference, owned_id};
 use permanence_service::access::claims::{refuse_handover, refuse_only_named};
@@ -415,6 +415,6 @@ async fn has_imported_records(
 ) -> Result<bool, StoreError> {
     let events = care_event_list_for_cases(conn, council, &[id]).await?;
     let lists = source_facts_list_for_cases(conn, council, &[id]).await?;
-    Ok(events.iter().any(|it| Teller::of(&it.source) != Teller::Api)
+    Ok(events.iter().any(|it| FactSource::of(&it.source) != FactSource::Api)
         || lists.iter().any(|it| !it.is_undone()))
 }

@@ -13,14 +13,14 @@ use crate::retention::record::Retention;
 use crate::retention::service::of_case;
 use crate::store_single::case_get_with_access;
 
-/// A case that was read before the caller's scope is known. [`Unchecked::for_caller`] checks the scope and releases
+/// A case that was read before the caller's scope is known. [`UnscopedCase::for_caller`] checks the scope and releases
 /// it.
-pub struct Unchecked {
+pub struct UnscopedCase {
     case: Option<Case>,
     signs: Signs,
 }
 
-impl Unchecked {
+impl UnscopedCase {
     /// Reads a case, and the part of the person's access list that concerns it. That part is `None` for a merged
     /// duplicate, because access to the remaining case decides.
     pub async fn read(

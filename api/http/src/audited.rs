@@ -10,7 +10,7 @@ use itertools::Itertools as _;
 use permanence_core::CouncilCode;
 use permanence_service::Caller;
 use permanence_service::access::CallerAccess;
-use permanence_service::audit::access::{Named, record_disclosure, record_refusal};
+use permanence_service::audit::access::{RequestedRecords, record_disclosure, record_refusal};
 use permanence_service::external::record::{ExternalRef, ReferredKind, refs_in};
 use permanence_service::rights::{Principal, Rights};
 use permanence_store::CaseScope;
@@ -105,7 +105,7 @@ fn variable(request: &HttpRequest, name: &str) -> Option<String> {
 }
 
 /// The records that a request names in its address and its body.
-fn named(request: &HttpRequest) -> Named {
+fn named(request: &HttpRequest) -> RequestedRecords {
     let extensions = request.extensions();
     let body = extensions.get::<SentBody>().and_then(|body| std::str::from_utf8(&body.0).ok());
     let body = body.unwrap_or_default();
@@ -126,7 +126,7 @@ fn named(request: &HttpRequest) -> Named {
     let in_body = case.iter().flat_map(refs_in).take(MAX_EXTERNAL_IDS);
     let in_address = kind.zip(key.map(|(system, id)| ExternalRef { system, id }));
     let reference = case.as_ref().and_then(reference_in);
-    Named {
+    RequestedRecords {
         ids: ids.into_iter().collect(),
         external: in_body.map(|key| (ReferredKind::Case, key)).chain(in_address).collect(),
         reference: reference.or_else(|| sought_reference(request, operation)),

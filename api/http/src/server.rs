@@ -55,7 +55,7 @@ impl Default for Extras<()> {
 }
 
 /// Builds a server with these routes, ready to be awaited. It stops on SIGTERM and lets open requests finish.
-pub fn build_server_with(
+pub fn build_plain_server(
     state: AppState,
     listener: TcpListener,
     routes: Configure,
@@ -64,7 +64,7 @@ pub fn build_server_with(
     build_extended_server(latest, listener, routes, Extras::default())
 }
 
-/// Like [`build_server_with`], with extras and with a state that the caller can replace.
+/// Like [`build_plain_server`], with extras and with a state that the caller can replace.
 pub fn build_extended_server<T: Clone + Send + 'static>(
     latest: Data<LatestState>,
     listener: TcpListener,

@@ -37,7 +37,7 @@ const GIVEN_UP_AFTER: TimeDelta = TimeDelta::hours(24);
 const FOLDER: &str = "permanence-import-";
 
 /// A new import whose files are being uploaded.
-pub struct Arriving {
+pub struct IncomingUpload {
     services: Services,
     council: CouncilCode,
     pub id: ImportId,
@@ -62,7 +62,7 @@ struct OpenFile {
     piece: Vec<u8>,
 }
 
-impl Arriving {
+impl IncomingUpload {
     /// Starts a new import without files.
     pub fn begin(services: &Services, caller: &Caller) -> Result<Self, ServiceError> {
         services.council(caller)?;

@@ -23,7 +23,7 @@ pub struct Line {
 
 /// Assigns positions to issues, so that the report is sorted by file and row, independent of the order in which issues are written.
 #[derive(Debug, Clone)]
-pub struct Places {
+pub struct IssuePositions {
     files: Vec<String>,
     /// Positions of names that were looked up before: sheets of a workbook and files of an archive have names of their own.
     known: HashMap<String, i64>,
@@ -37,7 +37,7 @@ const MAX_MESSAGE: usize = 500;
 /// File position of issues that are not about a file: they come last.
 const NO_FILE: i64 = 511;
 
-impl Places {
+impl IssuePositions {
     /// Positions in a report on these files.
     pub fn of<'a>(names: impl Iterator<Item = &'a str>) -> Self {
         Self { files: names.map(str::to_owned).collect(), known: HashMap::new() }

@@ -22,7 +22,7 @@ use uuid::Uuid;
 use crate::record::{Import, ImportStatus, IssueFilter};
 use crate::routes_form::receive;
 use crate::service;
-use crate::service::{Arriving, NewFile, NewImport};
+use crate::service::{IncomingUpload, NewFile, NewImport};
 use crate::tables::views::TableMapping;
 use crate::tables::{Sender, TableOptions, mapping};
 use crate::views::{ImportKind, ImportView};
@@ -197,7 +197,7 @@ async fn create_import(
             let declared = Declared { complete: body.complete, store_names: body.store_names };
             let mapping = mapping::read(&serde_json::json!(body.mapping));
             let request = TableOptions { mapping: mapping.map_err(ServiceError::Invalid)?, sender };
-            let prepare = |arriving: &mut Arriving| {
+            let prepare = |arriving: &mut IncomingUpload| {
                 (arriving.kind, arriving.confirmed, arriving.declared) =
                     (kind.as_str(), confirm, declared);
                 (arriving.again, arriving.request) = (again, request);
@@ -206,12 +206,13 @@ async fn create_import(
             service::create_from_memory(who.services(), &caller, new, prepare, once).await?
         }
         JsonOrForm::Form(mut form) => {
-            let mut arriving = Arriving::begin(who.services(), &caller)?;
+            let mut arriving = IncomingUpload::begin(who.services(), &caller)?;
             let received = receive(&mut form, &mut arriving).await;
             let (mut arriving, (dry_run, hash)) = arriving.unless_failed(received).await?;
             arriving.request.sender = sender;
             let once = once(&key, &caller);
-            service::create_of(who.services(), &caller, arriving, hash, dry_run, once).await?
+            service::create_from_upload(who.services(), &caller, arriving, hash, dry_run, once)
+                .await?
         }
     };
     let answer = match made {

@@ -7,7 +7,7 @@ use serde_json::json;
 use utoipa::openapi::schema::{ArrayBuilder, ObjectBuilder, SchemaType, Type};
 
 use crate::routes::{ImportCreate, MAX_NAME_LENGTH, is_usable_name, year_of};
-use crate::service::Arriving;
+use crate::service::IncomingUpload;
 use crate::tables::mapping;
 use crate::views::ImportKind;
 
@@ -80,7 +80,7 @@ impl FormParts for ImportCreate {
 /// Reads the parts of a form into a new import.
 struct FormReader<'a> {
     form: &'a mut Form,
-    arriving: &'a mut Arriving,
+    arriving: &'a mut IncomingUpload,
     has_kind: bool,
     dry_run: bool,
     /// The collection year of the next file.
@@ -89,7 +89,10 @@ struct FormReader<'a> {
 }
 
 /// Reads a form to its end and reports all errors together. Returns whether this is a dry run, and the hash over all files.
-pub(crate) async fn receive(form: &mut Form, arriving: &mut Arriving) -> Reply<(bool, String)> {
+pub(crate) async fn receive(
+    form: &mut Form,
+    arriving: &mut IncomingUpload,
+) -> Reply<(bool, String)> {
     let faults = Vec::new();
     let mut reader =
         FormReader { form, arriving, has_kind: false, dry_run: false, year: None, faults };

@@ -24,7 +24,7 @@ use crate::tables::check::check;
 use crate::undo::record::ImportUndo;
 use crate::undo::store::{import_undo_get, import_undo_list};
 
-pub use crate::content::Arriving;
+pub use crate::content::IncomingUpload;
 pub use crate::progress::{Progress, Stage};
 pub use crate::queue::{Queue, Worker, release_all};
 
@@ -101,11 +101,11 @@ pub(super) async fn create_from_memory(
     services: &Services,
     caller: &Caller,
     new: NewImport,
-    prepare: impl FnOnce(&mut Arriving),
+    prepare: impl FnOnce(&mut IncomingUpload),
     once: Idempotent<Import>,
 ) -> Result<Creation<Import>, ServiceError> {
     one_name_each(new.files.iter().map(|file| file.name.as_str()))?;
-    let mut arriving = Arriving::begin(services, caller)?;
+    let mut arriving = IncomingUpload::begin(services, caller)?;
     prepare(&mut arriving);
     let dry_run = new.dry_run;
     let kept = async {
@@ -117,7 +117,7 @@ pub(super) async fn create_from_memory(
     };
     let kept = kept.await;
     let (arriving, hash) = arriving.unless_failed(kept).await?;
-    create_of(services, caller, arriving, hash, dry_run, once).await
+    create_from_upload(services, caller, arriving, hash, dry_run, once).await
 }
 
 /// Creates an import from files that are already stored. The files are removed if the request fails or repeats an earlier import.
@@ -125,10 +125,10 @@ pub(super) async fn create_from_memory(
 /// # Errors
 ///
 /// As [`create_from_memory`].
-pub async fn create_of(
+pub async fn create_from_upload(
     services: &Services,
     caller: &Caller,
-    arriving: Arriving,
+    arriving: IncomingUpload,
     content_hash: String,
     dry_run: bool,
     once: Idempotent<Import>,

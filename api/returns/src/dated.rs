@@ -1,7 +1,7 @@
 //! The records of a history in one form for all kinds, so that two histories can be compared table by table.
 
 use chrono::NaiveDate;
-use permanence_core::care::{CareHistory, Source, Teller};
+use permanence_core::care::{CareHistory, FactSource, Source};
 
 use super::delivered::Piece;
 use super::format::Table;
@@ -63,17 +63,17 @@ kinds! {
 impl Table {
     /// The table in which a source has the records of this table of the return.
     #[must_use]
-    pub const fn in_source(self, source: Teller) -> Option<Self> {
+    pub const fn in_source(self, source: FactSource) -> Option<Self> {
         Some(match (source, self) {
-            (Teller::Ssda903, _) => self,
-            (Teller::Ssd, Self::Episodes) => Self::SsdClaEpisodes,
-            (Teller::Ssd, Self::Reviews) => Self::SsdClaReviews,
-            (Teller::Ssd, Self::PlacedForAdoption) => Self::SsdPermanence,
-            (Teller::Ssd, Self::PreviousPermanence) => Self::SsdClaPreviousPermanence,
-            (Teller::Ssd, Self::Missing) => Self::SsdMissing,
-            (Teller::CscApi, Self::Episodes) => Self::CscPlacements,
-            (Teller::CscApi, Self::PlacedForAdoption) => Self::CscAdoptions,
-            (Teller::CscApi, Self::SocialWorkers) => Self::CscWorkers,
+            (FactSource::Ssda903, _) => self,
+            (FactSource::Ssd, Self::Episodes) => Self::SsdClaEpisodes,
+            (FactSource::Ssd, Self::Reviews) => Self::SsdClaReviews,
+            (FactSource::Ssd, Self::PlacedForAdoption) => Self::SsdPermanence,
+            (FactSource::Ssd, Self::PreviousPermanence) => Self::SsdClaPreviousPermanence,
+            (FactSource::Ssd, Self::Missing) => Self::SsdMissing,
+            (FactSource::CscApi, Self::Episodes) => Self::CscPlacements,
+            (FactSource::CscApi, Self::PlacedForAdoption) => Self::CscAdoptions,
+            (FactSource::CscApi, Self::SocialWorkers) => Self::CscWorkers,
             _ => return None,
         })
     }

@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::NaiveDate;
 use itertools::Itertools as _;
-use permanence_core::care::{CollectionYear, Teller};
+use permanence_core::care::{CollectionYear, FactSource};
 
 use super::dates::Order;
 use super::format::Table;
@@ -65,10 +65,10 @@ pub(super) fn days(
     let extracts = drafts.iter().map(|draft| together(&draft.file));
     let latest = extracts.zip(own.iter().copied()).into_grouping_map().max();
     let day = |(place, (draft, own)): (usize, (&Draft, &Option<NaiveDate>))| {
-        let source = draft.table.map(Table::source).filter(|it| *it != Teller::Ssda903)?;
+        let source = draft.table.map(Table::source).filter(|it| *it != FactSource::Ssda903)?;
         // A folder collects the lists of many weeks. A workbook or an extract is produced at once.
         let is_alone = copies.contains(&place) || !draft.file.ends_with(']');
-        let own = own.filter(|_| source == Teller::AnnexA && is_alone);
+        let own = own.filter(|_| source == FactSource::AnnexA && is_alone);
         own.or_else(|| *latest.get(&together(&draft.file))?).or(Some(today))
     };
     (drafts.iter().zip(&own).enumerate().map(day).collect(), copies)

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use chrono::{Datelike as _, NaiveDate};
-use permanence_core::care::Teller;
+use permanence_core::care::FactSource;
 
 /// What identifies a child besides the reference.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
@@ -11,7 +11,7 @@ pub struct Identity {
     /// The dates of birth that the records give.
     pub births: BTreeSet<NaiveDate>,
     /// The days on which an episode or a time in care began or ended, by source.
-    pub days: BTreeSet<(Teller, NaiveDate)>,
+    pub days: BTreeSet<(FactSource, NaiveDate)>,
     /// The ids of the episodes in SSD extracts.
     pub episode_ids: BTreeSet<String>,
 }

@@ -6,7 +6,7 @@ use std::collections::HashSet;
 use std::io;
 use std::path::Path;
 
-use permanence_core::care::{CollectionYear, Teller};
+use permanence_core::care::{CollectionYear, FactSource};
 
 use super::cells;
 use super::dates;
@@ -210,7 +210,7 @@ impl<'a> Intake<'a> {
         let column = |place: &usize| draft.columns.get(*place).copied().flatten();
         let reference = cells::reference(text_in(&["CHILD"], cells, column));
         if let Some(linked) = &mut self.linked {
-            if table.source() == Teller::Ssd {
+            if table.source() == FactSource::Ssd {
                 let at = RowAt { section, row: number, child: None };
                 return linked.hold(&at, table, cells, column, &mut self.budget, self.scratch);
             } else if table.opens_case() {
@@ -258,7 +258,7 @@ impl<'a> Intake<'a> {
         if table.opens_case() {
             self.children.insert(child);
         }
-        if table.source() == Teller::AnnexA {
+        if table.source() == FactSource::AnnexA {
             draft.survey.children.insert(child);
         }
         self.spool.add(&key, section, number, wanted)

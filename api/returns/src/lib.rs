@@ -60,7 +60,7 @@ use std::collections::BTreeMap;
 use std::io;
 
 use chrono::NaiveDate;
-use permanence_core::care::{Coverage, Teller};
+use permanence_core::care::{Coverage, FactSource};
 
 pub use allocation::Allocation;
 pub use cells::reference_key;
@@ -109,7 +109,7 @@ pub fn read(files: &[SourceFile<'_>], today: NaiveDate) -> io::Result<Reading> {
     while let Some(batch) = reader.next_batch()? {
         reading.issues.extend(batch.issues);
         for mut child in batch.children {
-            for source in Teller::ALL {
+            for source in FactSource::ALL {
                 let lists = child.facts.iter_mut().filter(|list| list.by == source);
                 reconcile(lists.map(|list| (list.list, &mut list.facts)).collect());
             }

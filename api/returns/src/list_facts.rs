@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 
 use chrono::NaiveDate;
 use itertools::Itertools as _;
-use permanence_core::care::{GROUPS, Teller};
+use permanence_core::care::{FactSource, GROUPS};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
@@ -20,7 +20,7 @@ use super::unread::{Dependents, Unread, column_of};
 /// The facts about one child from one list. When a later version of the list is imported, it replaces all of them.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SourceFacts {
-    pub by: Teller,
+    pub by: FactSource,
     pub list: &'static str,
     /// The day that the facts describe.
     pub known_on: NaiveDate,
@@ -246,7 +246,7 @@ fn latest(rows: Rows, ledger: &mut Ledger) -> Option<(RowAt, Facts)> {
             counts = Some((at, facts));
             continue;
         };
-        if *known == facts && ledger.table(&at).map(Table::source) == Some(Teller::AnnexA) {
+        if *known == facts && ledger.table(&at).map(Table::source) == Some(FactSource::AnnexA) {
             ledger.take_back(&at, Rule::RowRepeated);
             continue;
         }

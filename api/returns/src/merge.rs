@@ -10,7 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use chrono::NaiveDate;
 use permanence_core::care::{
     Adoption, AdoptionDecision, CareHistory, CollectionYear, EndReason, Episode, EpisodeStart,
-    Placement, PreviousPermanence, Review, Source, Stretch, Teller,
+    FactSource, Placement, PreviousPermanence, Review, Source, Stretch,
 };
 
 use super::allocation::Allocation;
@@ -75,14 +75,14 @@ pub struct Child {
     pub sex: Option<String>,
     pub history: CareHistory,
     /// The history according to each of the other sources.
-    pub others: BTreeMap<Teller, CareHistory>,
+    pub others: BTreeMap<FactSource, CareHistory>,
     /// Facts from the lists of other sources.
     pub facts: Vec<SourceFacts>,
 }
 
 impl Child {
     #[must_use]
-    pub fn is_in(&self, source: Teller) -> bool {
+    pub fn is_in(&self, source: FactSource) -> bool {
         self.pieces.keys().any(|piece| piece.table.source() == source)
     }
 
@@ -106,19 +106,19 @@ impl Child {
     }
 
     #[must_use]
-    pub fn history_of(&self, source: Teller) -> Option<&CareHistory> {
-        if source == Teller::Ssda903 { Some(&self.history) } else { self.others.get(&source) }
+    pub fn history_of(&self, source: FactSource) -> Option<&CareHistory> {
+        if source == FactSource::Ssda903 { Some(&self.history) } else { self.others.get(&source) }
     }
 
     /// The source of the child's case: the return, unless only another source names the child.
     #[must_use]
-    pub fn source(&self) -> Teller {
+    pub fn source(&self) -> FactSource {
         let is_returned = self.history.date_of_birth.is_some() || !self.history.episodes.is_empty();
         let others = self.others.keys().copied();
         let mut others = others.chain(self.facts.iter().map(|list| list.by));
         match is_returned {
-            true => Teller::Ssda903,
-            false => others.next().unwrap_or(Teller::Ssda903),
+            true => FactSource::Ssda903,
+            false => others.next().unwrap_or(FactSource::Ssda903),
         }
     }
 
@@ -215,7 +215,7 @@ pub(super) fn child(mut rows: Rows, ledger: &mut Ledger) -> Child {
     // a row of any known year wins.
     rows.sort_by_key(|(at, _)| ledger.year(at));
     let (mut returned, mut lists) = (SourceRows::default(), Vec::new());
-    let mut others: BTreeMap<Teller, SourceRows> = BTreeMap::new();
+    let mut others: BTreeMap<FactSource, SourceRows> = BTreeMap::new();
     let (mut assessments, mut families) = (Vec::new(), BTreeSet::new());
     for (at, (mut part, facts)) in rows {
         match &part {
@@ -227,7 +227,7 @@ pub(super) fn child(mut rows: Rows, ledger: &mut Ledger) -> Child {
             lists.push((at.clone(), facts));
         }
         match ledger.table(&at).map(Table::source) {
-            Some(Teller::Ssda903) => {
+            Some(FactSource::Ssda903) => {
                 if let RowContent::Episode(new, _) = &mut part
                     && (new.legal_status.is_none()
                         || new.placement.is_none()
@@ -240,7 +240,7 @@ pub(super) fn child(mut rows: Rows, ledger: &mut Ledger) -> Child {
                 returned.add(at, part);
             }
             // An Annex A list gives only facts, and no history.
-            Some(Teller::AnnexA) | None => {}
+            Some(FactSource::AnnexA) | None => {}
             Some(source) => others.entry(source).or_default().add(at, part),
         }
     }
@@ -249,10 +249,10 @@ pub(super) fn child(mut rows: Rows, ledger: &mut Ledger) -> Child {
     repeats(&returned.asylum, ledger);
     let mut history = CareHistory { date_of_birth, ..returned.history(ledger) };
     drop_corrected(&mut history.episodes);
-    let others: BTreeMap<Teller, CareHistory> =
+    let others: BTreeMap<FactSource, CareHistory> =
         others.into_iter().map(|(by, parts)| (by, parts.history(ledger))).collect();
     // The day of the admission adds something only if the extract is cut off after it.
-    let episodes = others.get(&Teller::Ssd).into_iter().flat_map(|it| &it.episodes);
+    let episodes = others.get(&FactSource::Ssd).into_iter().flat_map(|it| &it.episodes);
     if episodes.clone().any(|it| {
         it.start == Some(EpisodeStart::StartedCare) || it.end.is_some_and(EndReason::ends_care)
     }) {

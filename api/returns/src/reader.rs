@@ -11,7 +11,7 @@ use std::io;
 use std::path::Path;
 
 use chrono::NaiveDate;
-use permanence_core::care::{Coverage, Teller};
+use permanence_core::care::{Coverage, FactSource};
 
 use super::annex_a::USUALLY_FILLED;
 use super::cells::reference_key;
@@ -167,7 +167,7 @@ fn judge(drafts: &[Draft], context: &Context<'_>) -> Vec<Option<Verdict>> {
     let parts: Vec<TableDates<'_>> = parts.collect();
     let mut verdicts = years::judge(&parts, context.today, context.earlier).into_iter();
     let verdict = |draft: &Draft| match draft.table.filter(|_| is_judged(&draft))?.source() {
-        Teller::Ssda903 => verdicts.next(),
+        FactSource::Ssda903 => verdicts.next(),
         _ => verdicts.next().map(Verdict::without_year),
     };
     drafts.iter().map(verdict).collect()
@@ -216,7 +216,7 @@ impl ImportReader {
         } else if doubt == Some(Doubt::NameDiffers) {
             self.ledger.issues.push(line(Rule::YearNameDiffers, Action::KeptAsItStands));
         } else if verdict.is_some_and(|verdict| verdict.year.is_none())
-            && draft.table.map(Table::source) == Some(Teller::Ssda903)
+            && draft.table.map(Table::source) == Some(FactSource::Ssda903)
         {
             self.ledger.issues.push(line(Rule::YearUnknown, Action::KeptAsItStands));
         }
@@ -326,7 +326,7 @@ impl ImportReader {
         let name = |place: usize| Some(draft.columns.get(place).copied()??.name);
         let cells = row.cells.iter().filter_map(|(place, text)| Some((name(*place)?, *text)));
         // In a list an empty cell says "none", which a missing column does not.
-        let is_list = table.source() == permanence_core::care::Teller::AnnexA
+        let is_list = table.source() == permanence_core::care::FactSource::AnnexA
             || table == Table::SsdPermanence;
         let blanks = draft.columns.iter().flatten().filter(|_| is_list).map(|it| (it.name, ""));
         let named = ReferencedRow {

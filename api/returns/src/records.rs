@@ -2,7 +2,9 @@
 //! used is reported and counts as unknown.
 
 use chrono::NaiveDate;
-use permanence_core::care::{CodedValue, CollectionYear, LegalStatus, PartialDate, Source, Teller};
+use permanence_core::care::{
+    CodedValue, CollectionYear, FactSource, LegalStatus, PartialDate, Source,
+};
 
 use super::annex_a;
 use super::cells;
@@ -138,7 +140,7 @@ impl Cells<'_> {
     /// Whether the value was not used, or an Annex A list lacks the column.
     fn is_unread(&self, table: Table, column: &str) -> bool {
         self.unread.iter().any(|name| name == column)
-            || (table.source() == Teller::AnnexA && !self.has_column(column))
+            || (table.source() == FactSource::AnnexA && !self.has_column(column))
     }
 
     fn has_column(&self, column: &str) -> bool {

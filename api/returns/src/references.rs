@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::NaiveDate;
-use permanence_core::care::Teller;
+use permanence_core::care::FactSource;
 
 use super::dates;
 use super::format::Table;
@@ -91,7 +91,7 @@ fn days_of_care(table: Table) -> &'static [&'static str] {
 
 /// Whether the table only repeats the date of birth from the header of the return.
 fn repeats_birth(table: Table) -> bool {
-    table.source() == Teller::Ssda903 && table != Table::Header
+    table.source() == FactSource::Ssda903 && table != Table::Header
 }
 
 /// Excludes the rows of other children. Each return and each other source is compared with those before it, as if they
@@ -104,7 +104,7 @@ fn of_child<'a>(
     // Each row of Annex A is judged alone; the tables of the other sources depend on each other.
     let extract = |named: &ReferencedRow<'_>, ledger: &Ledger| {
         let source = named.table.source();
-        let row = (source == Teller::AnnexA).then_some((named.table, named.at.row));
+        let row = (source == FactSource::AnnexA).then_some((named.table, named.at.row));
         (source, ledger.year(&named.at), row)
     };
     let mut extracts: BTreeMap<_, Identity> = BTreeMap::new();

@@ -1,6 +1,6 @@
 //! The known tables: those of the return, and those of the other sources.
 
-use permanence_core::care::Teller;
+use permanence_core::care::FactSource;
 use serde::{Deserialize, Serialize};
 
 macro_rules! tables {
@@ -133,13 +133,13 @@ impl Table {
 
     /// The source that the table belongs to.
     #[must_use]
-    pub fn source(self) -> Teller {
+    pub fn source(self) -> FactSource {
         match self.name() {
-            name if name.starts_with("annex_") => Teller::AnnexA,
-            name if name.starts_with("ssd_") => Teller::Ssd,
-            name if name.starts_with("csc_") => Teller::CscApi,
-            _ if Self::PLAIN.contains(&self) => Teller::Api,
-            _ => Teller::Ssda903,
+            name if name.starts_with("annex_") => FactSource::AnnexA,
+            name if name.starts_with("ssd_") => FactSource::Ssd,
+            name if name.starts_with("csc_") => FactSource::CscApi,
+            _ if Self::PLAIN.contains(&self) => FactSource::Api,
+            _ => FactSource::Ssda903,
         }
     }
 

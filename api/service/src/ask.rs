@@ -8,7 +8,7 @@ use permanence_core::evaluator::Extent;
 use permanence_core::rejection::with_choices;
 use permanence_core::rulebook::{Panel, Policy};
 use permanence_core::{Answer, Capability, CouncilCode, Effect, FactName, Facts, Finding};
-use permanence_host::plugins::{Asked, Council, EvaluateError};
+use permanence_host::plugins::{Council, EditionQuestion, EvaluateError};
 use permanence_store::{Conn, StoreError};
 
 use crate::calendar::Calendar;
@@ -203,7 +203,7 @@ impl CouncilContext {
         let calendar = Calendar::of(self, policy, &[capability], as_of).await?;
         let questions =
             facts.into_iter().map(|facts| self.question(policy, &calendar, as_of, facts));
-        let (asked, rejected): (Vec<Asked>, Vec<BTreeSet<FactName>>) = questions.unzip();
+        let (asked, rejected): (Vec<EditionQuestion>, Vec<BTreeSet<FactName>>) = questions.unzip();
         let mut answers = self.council.evaluate_batch(capability, asked).await?;
         for (answer, rejected) in answers.iter_mut().zip(rejected) {
             answer.findings.extend(not_accepted(policy, capability, &rejected));
@@ -218,11 +218,11 @@ impl CouncilContext {
         calendar: &Calendar,
         as_of: NaiveDate,
         facts: Facts,
-    ) -> (Asked, BTreeSet<FactName>) {
+    ) -> (EditionQuestion, BTreeSet<FactName>) {
         let (mut facts, rejected) = named_as_council_does(policy, facts);
         calendar.add_to(policy, &mut facts);
         let edition = policy.rulebook.edition.id.clone();
-        (Asked { edition, ..self.council.ask(as_of, facts) }, rejected)
+        (EditionQuestion { edition, ..self.council.ask(as_of, facts) }, rejected)
     }
 }
 

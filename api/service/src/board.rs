@@ -16,7 +16,7 @@ const MAX_CASES: usize = 50_000;
 
 /// The findings on a case.
 #[derive(Debug, Clone, PartialEq)]
-pub struct Judged {
+pub struct CaseFindings {
     /// Edition of the policy that was applied.
     pub edition: Arc<str>,
     pub findings: Vec<Finding>,
@@ -24,25 +24,25 @@ pub struct Judged {
 
 /// Identifies the state of a council's records at the time of a read, so that the cache can tell what is out of date.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Mark {
+pub struct RecordsVersion {
     /// Position of the last event in the audit log.
     pub seq: i64,
     /// The periods that the imports cover; facts about every child depend on them.
     pub coverage: Coverage,
     /// The cases that changed after the position that the cache had reached.
-    pub changed: Changed,
+    pub changed: ChangedCases,
 }
 
 /// Cases whose findings may have changed.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub enum Changed {
+pub enum ChangedCases {
     Cases(Vec<CaseId>),
     All,
 }
 
 /// A cache with one value for each case of each council, valid for the current day. By default the value is the case's findings.
 #[derive(Debug)]
-pub struct Board<T = Arc<Judged>> {
+pub struct CaseCache<T = Arc<CaseFindings>> {
     councils: Mutex<HashMap<CouncilCode, CachedCouncil<T>>>,
 }
 
@@ -52,24 +52,24 @@ struct CachedCouncil<T> {
     seq: i64,
     coverage: Coverage,
     cases: HashMap<CaseId, T>,
-    /// The council's cases that have no value. `None` until [`Board::note_all_cases`] has said which cases exist.
+    /// The council's cases that have no value. `None` until [`CaseCache::note_all_cases`] has said which cases exist.
     missing: Option<BTreeSet<CaseId>>,
 }
 
 impl<T> CachedCouncil<T> {
     /// Whether the values are those of this day and this state of the records.
-    fn is_at(&self, as_of: NaiveDate, mark: &Mark) -> bool {
+    fn is_at(&self, as_of: NaiveDate, mark: &RecordsVersion) -> bool {
         self.as_of == as_of && self.seq == mark.seq && self.coverage == mark.coverage
     }
 }
 
-impl<T> Default for Board<T> {
+impl<T> Default for CaseCache<T> {
     fn default() -> Self {
         Self { councils: Mutex::default() }
     }
 }
 
-impl<T: Clone> Board<T> {
+impl<T: Clone> CaseCache<T> {
     /// The position in the audit log up to which the cached values for this day are known to be current.
     pub fn seq(&self, council: &CouncilCode, as_of: NaiveDate) -> Option<i64> {
         let councils = self.councils();
@@ -81,7 +81,7 @@ impl<T: Clone> Board<T> {
         &self,
         council: &CouncilCode,
         as_of: NaiveDate,
-        mark: &Mark,
+        mark: &RecordsVersion,
         cases: impl Iterator<Item = CaseId>,
     ) -> Vec<Option<T>> {
         let mut councils = self.councils();
@@ -97,8 +97,8 @@ impl<T: Clone> Board<T> {
             *kept = empty();
         }
         match &mark.changed {
-            Changed::All => (kept.cases, kept.missing) = (HashMap::new(), None),
-            Changed::Cases(changed) => {
+            ChangedCases::All => (kept.cases, kept.missing) = (HashMap::new(), None),
+            ChangedCases::Cases(changed) => {
                 changed.iter().for_each(|id| drop(kept.cases.remove(id)));
                 kept.missing.iter_mut().for_each(|missing| missing.extend(changed));
             }
@@ -112,7 +112,7 @@ impl<T: Clone> Board<T> {
         &self,
         council: &CouncilCode,
         as_of: NaiveDate,
-        mark: &Mark,
+        mark: &RecordsVersion,
         new: impl Iterator<Item = (CaseId, T)>,
     ) {
         let mut councils = self.councils();
@@ -129,7 +129,7 @@ impl<T: Clone> Board<T> {
         &self,
         council: &CouncilCode,
         as_of: NaiveDate,
-        mark: &Mark,
+        mark: &RecordsVersion,
         all: &[CaseId],
     ) {
         if let Some(kept) = self.councils().get_mut(council).filter(|it| it.is_at(as_of, mark)) {
@@ -143,7 +143,7 @@ impl<T: Clone> Board<T> {
         &self,
         council: &CouncilCode,
         as_of: NaiveDate,
-        mark: &Mark,
+        mark: &RecordsVersion,
     ) -> Option<Vec<CaseId>> {
         self.find(council, as_of, mark, std::iter::empty());
         let councils = self.councils();
@@ -162,20 +162,20 @@ mod tests {
     #![allow(clippy::unwrap_used)]
     use super::*;
 
-    fn mark(seq: i64, changed: Changed) -> Mark {
-        Mark { seq, coverage: Coverage::default(), changed }
+    fn mark(seq: i64, changed: ChangedCases) -> RecordsVersion {
+        RecordsVersion { seq, coverage: Coverage::default(), changed }
     }
 
-    fn judged() -> Arc<Judged> {
-        Arc::new(Judged { edition: "1".into(), findings: Vec::new() })
+    fn judged() -> Arc<CaseFindings> {
+        Arc::new(CaseFindings { edition: "1".into(), findings: Vec::new() })
     }
 
     #[test]
     fn findings_are_kept_until_their_case_the_council_or_the_day_changes() {
-        let (board, council) = (Board::default(), CouncilCode::new("anytown").unwrap());
+        let (board, council) = (CaseCache::default(), CouncilCode::new("anytown").unwrap());
         let today: NaiveDate = "2026-03-02".parse().unwrap();
         let (one, other) = (CaseId::generate(), CaseId::generate());
-        let none = || Changed::Cases(Vec::new());
+        let none = || ChangedCases::Cases(Vec::new());
         let known = |day, seq, changed| {
             let found = board.find(&council, day, &mark(seq, changed), [one, other].into_iter());
             found.iter().map(Option::is_some).collect::<Vec<_>>()
@@ -187,23 +187,23 @@ mod tests {
         assert_eq!(known(today, 5, none()), [false, false]);
         keep(5);
         assert_eq!(known(today, 5, none()), [true, true]);
-        assert_eq!(known(today, 7, Changed::Cases(vec![one])), [false, true]);
+        assert_eq!(known(today, 7, ChangedCases::Cases(vec![one])), [false, true]);
         keep(6);
         assert_eq!(known(today, 7, none()), [false, true], "read before the last change");
         keep(7);
         assert_eq!(known(today, 7, none()), [true, true]);
-        assert_eq!(known(today, 8, Changed::All), [false, false]);
+        assert_eq!(known(today, 8, ChangedCases::All), [false, false]);
         keep(8);
         assert_eq!(known(today.succ_opt().unwrap(), 8, none()), [false, false]);
     }
 
     #[test]
     fn a_new_or_changed_case_is_missing_until_it_has_a_value() {
-        let (board, council) = (Board::default(), CouncilCode::new("anytown").unwrap());
+        let (board, council) = (CaseCache::default(), CouncilCode::new("anytown").unwrap());
         let today: NaiveDate = "2026-03-02".parse().unwrap();
         let (old, new) = (CaseId::generate(), CaseId::generate());
-        let at = |seq, changed: &[CaseId]| mark(seq, Changed::Cases(changed.to_vec()));
-        let missing = |mark: Mark| board.missing(&council, today, &mark);
+        let at = |seq, changed: &[CaseId]| mark(seq, ChangedCases::Cases(changed.to_vec()));
+        let missing = |mark: RecordsVersion| board.missing(&council, today, &mark);
         assert_eq!(missing(at(5, &[])), None);
         board.note_all_cases(&council, today, &at(5, &[]), &[old]);
         assert_eq!(missing(at(5, &[])), Some(vec![old]));
@@ -212,7 +212,7 @@ mod tests {
         assert_eq!(missing(at(6, &[new])), Some(vec![new]));
         board.keep(&council, today, &at(5, &[]), [(new, ())].into_iter());
         assert_eq!(missing(at(6, &[])), Some(vec![new]), "computed before the change");
-        assert_eq!(missing(mark(7, Changed::All)), None);
+        assert_eq!(missing(mark(7, ChangedCases::All)), None);
         board.note_all_cases(&council, today, &at(6, &[]), &[old]);
         assert_eq!(missing(at(7, &[])), None, "read before the change");
     }

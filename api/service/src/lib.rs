@@ -58,7 +58,7 @@ use permanence_store::ids::{AnyId, BookingId, CaseId};
 use permanence_store::{CaseScope, Moment, Store, StoreError, Tx};
 use serde::Serialize;
 
-use crate::board::Board;
+use crate::board::CaseCache;
 use crate::config::{Mail, Webhooks};
 use crate::import_queue::Queue;
 use crate::rights::Rights;
@@ -92,12 +92,12 @@ pub struct Services {
     /// The caches of each council, such as the findings on its children.
     pub kept: Arc<kept::CouncilCaches>,
     /// Bookings for which nothing is due today, kept until the records change.
-    pub settled: Arc<Board<Vec<BookingId>>>,
+    pub settled: Arc<CaseCache<Vec<BookingId>>>,
     /// Undecided bookings on past sittings for which nothing was due. Time alone cannot change that, so they are not checked
     /// again in this version.
     pub settled_for_good: Arc<Mutex<BTreeSet<BookingVersion>>>,
     /// The cases whose tasks are up to date for today. An entry is dropped when the case's records change.
-    pub followed_up: Arc<Board<()>>,
+    pub followed_up: Arc<CaseCache<()>>,
     pub imports: Arc<Queue>,
     /// Settings for the delivery of changes to other systems.
     pub webhooks: Arc<Webhooks>,

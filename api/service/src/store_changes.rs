@@ -14,7 +14,7 @@ use permanence_store::{Conn, StoreError, last_coverage, load_together, of_cases,
 use serde::Deserialize;
 
 use crate::audit::kinds::{self, Cache, SITTING};
-use crate::board::{Changed, Mark};
+use crate::board::{ChangedCases, RecordsVersion};
 
 /// Returns the current state of the council's records, with the cases that changed after a position in the audit log.
 ///
@@ -25,18 +25,18 @@ pub async fn changes_since(
     council: &CouncilCode,
     since: Option<i64>,
     cache: Cache,
-) -> Result<Mark, StoreError> {
+) -> Result<RecordsVersion, StoreError> {
     load_together! { conn;
         imported: CoverageRow = last_coverage!(council.as_str());
         head: (i64,) = audit_heads::table.find(council.as_str()).select((audit_heads::seq,));
     }
     let (coverage, seq) = (coverage_in(imported)?, head.first().map_or(0, |(seq,)| *seq));
     let changed = match since {
-        Some(since) if since == seq => Changed::Cases(Vec::new()),
+        Some(since) if since == seq => ChangedCases::Cases(Vec::new()),
         Some(since) if since < seq => changed_after(conn, council, since, cache).await?,
-        _ => Changed::All,
+        _ => ChangedCases::All,
     };
-    Ok(Mark { seq, coverage, changed })
+    Ok(RecordsVersion { seq, coverage, changed })
 }
 
 async fn changed_after(
@@ -44,7 +44,7 @@ async fn changed_after(
     council: &CouncilCode,
     since: i64,
     cache: Cache,
-) -> Result<Changed, StoreError> {
+) -> Result<ChangedCases, StoreError> {
     let changes = audit_events::table
         .filter(audit_events::council.eq(council.as_str()))
         .filter(audit_events::seq.gt(since))
@@ -58,9 +58,9 @@ async fn changed_after(
         [] => Vec::new(),
         [kind] if kind == SITTING.name => match sittings_in_place(conn, council, since).await? {
             Some(ids) => ids,
-            None => return Ok(Changed::All),
+            None => return Ok(ChangedCases::All),
         },
-        _ => return Ok(Changed::All),
+        _ => return Ok(ChangedCases::All),
     };
     let mut cases = distinct(rows.iter().filter_map(|(case, _)| *case));
     if cache != Cache::Findings {
@@ -78,7 +78,7 @@ async fn changed_after(
         let booked: Vec<CaseId> = on!(conn, load(booked))?;
         cases.extend(booked);
     }
-    Ok(Changed::Cases(distinct(cases)))
+    Ok(ChangedCases::Cases(distinct(cases)))
 }
 
 /// The fields of a sitting that rules can read for a child who is not booked on it.

@@ -9,7 +9,7 @@ use permanence_store::keyed::{Create, Update};
 use permanence_store::{CaseScope, Conn, Store, StoreError, Tx};
 use serde::Serialize;
 
-use crate::access::readers::{Ways, withheld};
+use crate::access::readers::{AcceptedAccess, withheld};
 use crate::access::sealed::Seal;
 use crate::audit::changed::note_changed;
 use crate::pages::one_more;
@@ -115,8 +115,9 @@ impl Work {
         if access.seal.is_known() {
             return Ok(access.seal.clone());
         }
-        let read =
-            async |conn: &mut Conn| withheld(conn, council, &actor.id, self.now, Ways::ALL).await;
+        let read = async |conn: &mut Conn| {
+            withheld(conn, council, &actor.id, self.now, AcceptedAccess::ALL).await
+        };
         Ok(Box::pin(self.store.read(read)).await?.sealed.into())
     }
 }

@@ -12,7 +12,7 @@ use permanence_case_file::redactions::log::{self, Log};
 use permanence_case_file::redactions::overwrite::overwrite;
 use permanence_case_file::redactions::restore::Outcome;
 use permanence_case_file::redactions::review::{Review, notice_recovery};
-use permanence_case_file::redactions::waiting::Waiting;
+use permanence_case_file::redactions::waiting::MissingEntry;
 use permanence_case_file::redactions::watch::TO_REVIEW;
 use permanence_core::CouncilCode;
 use permanence_service::config::Config;
@@ -229,7 +229,11 @@ impl Logs<'_> {
         Ok(all)
     }
 
-    async fn needs_confirmation(&self, review: &Review, entry: &Waiting) -> Result<bool, Failure> {
+    async fn needs_confirmation(
+        &self,
+        review: &Review,
+        entry: &MissingEntry,
+    ) -> Result<bool, Failure> {
         Ok(entry.needs_confirmation(self.store, &review.council, Clock::System.today()).await?)
     }
 
@@ -247,7 +251,7 @@ impl Logs<'_> {
     async fn apply(
         &mut self,
         review: &Review,
-        chosen: &[&Waiting],
+        chosen: &[&MissingEntry],
         accepted: &[RedactionId],
         out: &mut impl Write,
     ) -> Result<(), Failure> {

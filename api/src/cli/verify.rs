@@ -8,7 +8,7 @@ use clap::Args;
 use permanence_case_file::verification::record::{RowFault, Verified};
 use permanence_case_file::verification::service::{self, VerifyOptions};
 use permanence_core::CouncilCode;
-use permanence_service::audit::checkpoint::{Checkpoint, Found};
+use permanence_service::audit::checkpoint::{Checkpoint, CheckpointMatch};
 use permanence_service::config::Config;
 use permanence_store::audit::bounds::audit_councils_to_verify;
 use permanence_store::audit::{audit_councils, audit_head};
@@ -216,9 +216,9 @@ fn lines(found: &Verified, checkpoints: usize) -> Vec<String> {
         let name = checkpoint.position.map_or_else(|| checkpoint.hash.clone(), |it| it.to_string());
         let time = checkpoint.at.map(|at| format!(" of {at}")).unwrap_or_default();
         let why = match place {
-            Found::Event(_) | Found::Other => "is not in the audit log".to_owned(),
-            Found::End => "lies beyond the end of the audit log: events were removed, or the database was restored and has had no change since".to_owned(),
-            Found::Gap { recovered_at, last_kept } => format!(
+            CheckpointMatch::Event(_) | CheckpointMatch::Other => "is not in the audit log".to_owned(),
+            CheckpointMatch::End => "lies beyond the end of the audit log: events were removed, or the database was restored and has had no change since".to_owned(),
+            CheckpointMatch::Gap { recovered_at, last_kept } => format!(
                 "lies in the gap of a recovery: a restore or a failover before {} lost the events after {last_kept}",
                 recovered_at.format("%F %T UTC")
             ),

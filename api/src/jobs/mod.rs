@@ -13,7 +13,7 @@ use permanence_case_file::redactions;
 use permanence_case_file::redactions::overwrite::overwrite;
 use permanence_core::CouncilCode;
 use permanence_events::webhooks::store_deliveries::delivery_forget_in_txn;
-use permanence_panel::due_work::{About, Extent, catch_up};
+use permanence_panel::due_work::{DueWorkFor, Extent, catch_up};
 use permanence_panel::papers::content;
 use permanence_service::{Caller, CouncilContext, ServiceError, Services};
 use permanence_store::clock::Clock;
@@ -77,7 +77,7 @@ pub(crate) async fn run_for(
         Err(lost @ ServiceError::Conflict(_)) => return Err(lost),
         other => other,
     };
-    let done = catch_up(&context, About::Council, Extent::AllAsOf(as_of)).await;
+    let done = catch_up(&context, DueWorkFor::Council, Extent::AllAsOf(as_of)).await;
     let forgotten = forget_keys(&context).await;
     let uploads = content::tidy(&services.store, council).await;
     let overwritten = overwrite(&services.store, council, false, services.now()).await;

@@ -3,7 +3,7 @@
 use chrono::{DateTime, NaiveDate, NaiveTime, Utc};
 use diesel::dsl::SqlTypeOf;
 use diesel::sql_types::{BigInt, Binary, Bool, Date, Integer, Nullable, Text};
-use permanence_core::care::Teller;
+use permanence_core::care::FactSource;
 use permanence_core::case::{CaseKind, CaseStatus};
 use permanence_core::panel::{BookingStatus, Capacity, FollowUpKind, SittingStatus, TaskState};
 use permanence_core::{Code, FactName};
@@ -124,7 +124,9 @@ field!(DateTime<Utc> as Stamp, |at: &Self| Moment::new(*at), |at: Moment| Some(a
 field!(NaiveTime as Text, |time: &Self| time.format(TIME).to_string(), time);
 field!(Code as Text, Code::to_string, |text| Code::new(text).ok());
 field!(FactName as Text, FactName::to_string, |text| FactName::new(text).ok());
-field!(Teller as Text, |it: &Self| it.as_str().to_owned(), |text: String| Some(Teller::of(&text)));
+field!(FactSource as Text, |it: &Self| it.as_str().to_owned(), |text: String| Some(
+    FactSource::of(&text)
+));
 code_fields!(BookingStatus, Capacity, CaseStatus, FollowUpKind, TaskState, SittingStatus);
 code_fields!(CaseKind);
 

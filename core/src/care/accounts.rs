@@ -4,7 +4,7 @@
 //! Of two sources, the higher one in this order takes precedence:
 //! 1. care events that were recorded through the API;
 //! 2. the source with the later date;
-//! 3. for the same date, the order of [`Teller`].
+//! 3. for the same date, the order of [`FactSource`].
 //!
 //! Facts that belong together ([`GROUPS`]) come from one source. Another source fills in what that one leaves out, if
 //! the two agree on every fact that both give: an old type of placement says nothing about a newer placement.
@@ -29,7 +29,7 @@ use crate::contract::record::day;
 /// A source of facts about a child. If all else is equal, the first one takes precedence.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-pub enum Teller {
+pub enum FactSource {
     /// Care events that were recorded through the API.
     Api,
     /// The statutory return (SSDA903).
@@ -46,7 +46,7 @@ pub enum Teller {
     Panel,
 }
 
-impl Teller {
+impl FactSource {
     /// The sources of care events and lists, in order.
     pub const ALL: [Self; 5] = [Self::Api, Self::Ssda903, Self::Ssd, Self::CscApi, Self::AnnexA];
 
@@ -79,7 +79,7 @@ impl Teller {
 
 /// One fact as given by one source.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Told {
+pub struct SourcedValue {
     /// The value, as in a policy question; null means "known to be none".
     pub value: Value,
     /// The day as of which the source gives it.
@@ -92,18 +92,18 @@ pub struct Told {
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Account {
     /// The source.
-    pub by: Teller,
+    pub by: FactSource,
     /// Its facts.
-    pub facts: BTreeMap<String, Told>,
+    pub facts: BTreeMap<String, SourcedValue>,
 }
 
 /// A fact with the value that is used.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Settled {
+pub struct ChosenFact {
     /// The source of the value.
-    pub by: Teller,
+    pub by: FactSource,
     /// The value.
-    pub told: Told,
+    pub sourced: SourcedValue,
 }
 
 /// Groups of facts that belong together.
@@ -128,10 +128,10 @@ pub const GROUPS: [&[&str]; 4] = [
 
 impl Account {
     /// The facts of a history, as of the last day that its source covers. Facts based on a record without a file are
-    /// attributed to [`Teller::Api`].
+    /// attributed to [`FactSource::Api`].
     #[must_use]
-    pub fn of_history(by: Teller, facts: &CareFacts, known_on: NaiveDate) -> Vec<Self> {
-        let mut accounts = [by, Teller::Api].map(|by| Self { by, facts: BTreeMap::new() });
+    pub fn of_history(by: FactSource, facts: &CareFacts, known_on: NaiveDate) -> Vec<Self> {
+        let mut accounts = [by, FactSource::Api].map(|by| Self { by, facts: BTreeMap::new() });
         for (name, fact) in facts.iter() {
             // The facts on the period for which reviews are known get the same source as the list of reviews.
             let shown_by = match reviews::NAMES.contains(&name) {
@@ -140,11 +140,14 @@ impl Account {
             };
             let source = shown_by.and_then(|fact| fact.source.as_ref());
             let by_hand = source.is_some_and(|source| source.file.is_none());
-            let told =
-                Told { value: fact.value.to_json(), known_on, may_be_earlier: fact.may_be_earlier };
+            let sourced = SourcedValue {
+                value: fact.value.to_json(),
+                known_on,
+                may_be_earlier: fact.may_be_earlier,
+            };
             let [imported, recorded] = &mut accounts;
             let account = if by_hand { recorded } else { imported };
-            account.facts.insert(name.to_owned(), told);
+            account.facts.insert(name.to_owned(), sourced);
         }
         let is_told = |account: &Self| !account.facts.is_empty();
         accounts.into_iter().filter(is_told).collect()
@@ -153,8 +156,8 @@ impl Account {
     /// Notes that the source has every review from its first one up to this day, because it would have listed a later review.
     pub fn knows_reviews_to(&mut self, day: NaiveDate) {
         if let Some(list) = self.facts.get(reviews::LIST) {
-            let told = Told { value: json!(day), ..list.clone() };
-            self.facts.insert(reviews::TO.to_owned(), told);
+            let sourced = SourcedValue { value: json!(day), ..list.clone() };
+            self.facts.insert(reviews::TO.to_owned(), sourced);
         }
     }
 
@@ -168,9 +171,9 @@ impl Account {
             "child_arrangements_order_on",
         ];
         let date = |account: &Self, name: &str| day(&account.facts.get(name)?.value);
-        let left = accounts
-            .iter()
-            .filter(|it| it.facts.get("looked_after").is_some_and(|told| told.value == false));
+        let left = accounts.iter().filter(|it| {
+            it.facts.get("looked_after").is_some_and(|sourced| sourced.value == false)
+        });
         let ended_on = left.flat_map(|it| ENDS.map(|name| date(it, name))).flatten().max();
         ended_on.is_some() && date(self, "became_looked_after_on") > ended_on
     }
@@ -178,16 +181,18 @@ impl Account {
     /// The date of the latest of these facts.
     fn latest(&self, names: &[&str]) -> Option<NaiveDate> {
         let days = names.iter().filter_map(|name| self.facts.get(*name));
-        days.map(|told| told.known_on).max()
+        days.map(|sourced| sourced.known_on).max()
     }
 }
 
 /// The value to use for each fact that any source gives.
 #[must_use]
-pub fn settle(accounts: &[Account]) -> BTreeMap<String, Settled> {
-    let mut all: Vec<(&str, Teller, &Told)> = Vec::new();
+pub fn settle(accounts: &[Account]) -> BTreeMap<String, ChosenFact> {
+    let mut all: Vec<(&str, FactSource, &SourcedValue)> = Vec::new();
     for account in accounts {
-        all.extend(account.facts.iter().map(|(name, told)| (name.as_str(), account.by, told)));
+        all.extend(
+            account.facts.iter().map(|(name, sourced)| (name.as_str(), account.by, sourced)),
+        );
     }
     all.retain(|(name, ..)| {
         !GROUPS.iter().any(|it| it.contains(name)) && !reviews::NAMES.contains(name)
@@ -196,13 +201,15 @@ pub fn settle(accounts: &[Account]) -> BTreeMap<String, Settled> {
     let mut chosen = Vec::with_capacity(all.len());
     for same in all.chunk_by(|one, other| one.0 == other.0) {
         match *same {
-            [(name, by, told)] => chosen.push((name, Settled { by, told: told.clone() })),
+            [(name, by, sourced)] => {
+                chosen.push((name, ChosenFact { by, sourced: sourced.clone() }))
+            }
             [(name, ..), ..] => chosen.extend(choose(accounts, &[name])),
             [] => {}
         }
     }
     chosen.extend(GROUPS.iter().flat_map(|group| choose(accounts, group)));
-    let mut settled: BTreeMap<String, Settled> =
+    let mut settled: BTreeMap<String, ChosenFact> =
         chosen.into_iter().map(|(name, it)| (name.to_owned(), it)).collect();
     reviews::add(&mut settled, accounts);
     outdated::correct(&mut settled);
@@ -213,11 +220,11 @@ pub fn settle(accounts: &[Account]) -> BTreeMap<String, Settled> {
 /// The values to use, as members of a policy question: names in camel case, with `factsKnownTo`, and `lowerBounds` if
 /// there are any.
 #[must_use]
-pub fn members(settled: &BTreeMap<String, Settled>) -> Map<String, Value> {
+pub fn members(settled: &BTreeMap<String, ChosenFact>) -> Map<String, Value> {
     let values = settled.iter();
     let mut members: Map<String, Value> =
-        values.map(|(name, fact)| (camel(name), fact.told.value.clone())).collect();
-    let open = settled.iter().filter(|(_, fact)| fact.told.may_be_earlier);
+        values.map(|(name, fact)| (camel(name), fact.sourced.value.clone())).collect();
+    let open = settled.iter().filter(|(_, fact)| fact.sourced.may_be_earlier);
     let bounds: Vec<&String> = open.map(|(name, _)| name).collect();
     if !bounds.is_empty() {
         members.insert("lowerBounds".to_owned(), json!(bounds));
@@ -232,7 +239,7 @@ fn ranked<'a>(accounts: &'a [Account], names: &[&str]) -> Vec<&'a Account> {
         accounts.iter().filter_map(|account| Some((account.latest(names)?, account))).collect();
     telling.sort_by_key(|(day, account)| {
         (
-            account.by != Teller::Api,
+            account.by != FactSource::Api,
             std::cmp::Reverse(*day),
             !account.shows_return(accounts),
             account.by,
@@ -242,25 +249,28 @@ fn ranked<'a>(accounts: &'a [Account], names: &[&str]) -> Vec<&'a Account> {
 }
 
 /// Chooses the values for a group of facts that must come from one source.
-fn choose<'n>(accounts: &[Account], names: &[&'n str]) -> BTreeMap<&'n str, Settled> {
-    let mut group: BTreeMap<&str, Settled> = BTreeMap::new();
+fn choose<'n>(accounts: &[Account], names: &[&'n str]) -> BTreeMap<&'n str, ChosenFact> {
+    let mut group: BTreeMap<&str, ChosenFact> = BTreeMap::new();
     for account in ranked(accounts, names) {
         let given = |name: &&'n str| Some((*name, account.facts.get(*name)?));
-        let told: Vec<(&str, &Told)> = names.iter().filter_map(given).collect();
-        let agrees = told.iter().all(|(name, other)| {
+        let sourced: Vec<(&str, &SourcedValue)> = names.iter().filter_map(given).collect();
+        let agrees = sourced.iter().all(|(name, other)| {
             let counts = group.get(name);
-            counts.is_none_or(|counts| agree(&counts.told, other))
+            counts.is_none_or(|counts| agree(&counts.sourced, other))
         });
         if !agrees {
             continue;
         }
-        for (name, other) in told {
+        for (name, other) in sourced {
             match group.get_mut(name) {
-                Some(counts) if counts.told.value == other.value => {
-                    counts.told.may_be_earlier &= other.may_be_earlier;
+                Some(counts) if counts.sourced.value == other.value => {
+                    counts.sourced.may_be_earlier &= other.may_be_earlier;
                 }
-                Some(counts) if !(counts.told.may_be_earlier && precedes(other, &counts.told)) => {}
-                _ => drop(group.insert(name, Settled { by: account.by, told: other.clone() })),
+                Some(counts)
+                    if !(counts.sourced.may_be_earlier && precedes(other, &counts.sourced)) => {}
+                _ => {
+                    drop(group.insert(name, ChosenFact { by: account.by, sourced: other.clone() }))
+                }
             }
         }
     }
@@ -268,7 +278,7 @@ fn choose<'n>(accounts: &[Account], names: &[&'n str]) -> BTreeMap<&'n str, Sett
 }
 
 /// Whether two sources can both be right.
-fn agree(counts: &Told, other: &Told) -> bool {
+fn agree(counts: &SourcedValue, other: &SourcedValue) -> bool {
     counts.value == other.value
         || (counts.may_be_earlier && precedes(other, counts))
         || (other.may_be_earlier
@@ -276,7 +286,7 @@ fn agree(counts: &Told, other: &Told) -> bool {
 }
 
 /// Whether `other` gives an earlier date than the chosen value, and its data reaches as far as the chosen date.
-fn precedes(other: &Told, counts: &Told) -> bool {
+fn precedes(other: &SourcedValue, counts: &SourcedValue) -> bool {
     match (day(&other.value), day(&counts.value)) {
         (Some(earlier), Some(later)) => earlier < later && later <= other.known_on,
         _ => false,

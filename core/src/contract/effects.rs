@@ -15,11 +15,11 @@ macro_rules! acts {
     ($($variant:ident = $words:literal,)*) => {
         /// A place in the service where a clause has an effect.
         #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-        pub enum Acts {
+        pub enum ClauseEffect {
             $(#[doc = concat!("\"", $words, "\"")] $variant,)*
         }
 
-        impl fmt::Display for Acts {
+        impl fmt::Display for ClauseEffect {
             fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
                 f.pad(match self {
                     $(Self::$variant => $words,)*
@@ -64,10 +64,10 @@ acts! {
 }
 
 /// Where a clause acts on stored records. The list is empty only if the policy has no such clause.
-pub fn effects(policy: &Policy, clause: &ClauseId) -> Vec<Acts> {
+pub fn effects(policy: &Policy, clause: &ClauseId) -> Vec<ClauseEffect> {
     let Some(entry) = policy.clause(clause) else { return Vec::new() };
     if entry.only_answers.is_some() {
-        return vec![Acts::QuestionsOnly];
+        return vec![ClauseEffect::QuestionsOnly];
     }
     let rulebook = &policy.rulebook;
     let cites = |clauses: &[ClauseId]| clauses.contains(clause);
@@ -77,39 +77,40 @@ pub fn effects(policy: &Policy, clause: &ClauseId) -> Vec<Acts> {
         });
     let mut recommending = rulebook.panels.iter().filter_map(|panel| panel.recommends.as_ref());
     let cited = [
-        (recommending.any(|it| cites(&it.clauses)), Acts::TaskAfterRecommendation),
-        (is_calendar, Acts::Calendar),
-        (rulebook.forms.iter().any(|it| cites(&it.clauses)), Acts::Form),
-        (rulebook.letters.iter().any(|it| cites(&it.clauses)), Acts::Letter),
-        (rulebook.filing.iter().any(|it| cites(&it.clauses)), Acts::TaskAfterDecision),
-        (rulebook.trackers.iter().any(|it| cites(&it.clauses)), Acts::Tracker),
-        (rulebook.reports.iter().any(|it| cites(&it.clauses)), Acts::Report),
-        (rulebook.duties.iter().any(|it| cites(&it.clauses)), Acts::Duty),
+        (recommending.any(|it| cites(&it.clauses)), ClauseEffect::TaskAfterRecommendation),
+        (is_calendar, ClauseEffect::Calendar),
+        (rulebook.forms.iter().any(|it| cites(&it.clauses)), ClauseEffect::Form),
+        (rulebook.letters.iter().any(|it| cites(&it.clauses)), ClauseEffect::Letter),
+        (rulebook.filing.iter().any(|it| cites(&it.clauses)), ClauseEffect::TaskAfterDecision),
+        (rulebook.trackers.iter().any(|it| cites(&it.clauses)), ClauseEffect::Tracker),
+        (rulebook.reports.iter().any(|it| cites(&it.clauses)), ClauseEffect::Report),
+        (rulebook.duties.iter().any(|it| cites(&it.clauses)), ClauseEffect::Duty),
     ];
-    let mut acts: BTreeSet<Acts> = holding(&cited).into_iter().collect();
+    let mut acts: BTreeSet<ClauseEffect> = holding(&cited).into_iter().collect();
     acts.extend(policy.rules_of(clause).flat_map(|rule| of_rule(policy, rule)));
     if acts.is_empty() {
         acts.insert(match entry.kind {
-            ClauseKind::Rule => Acts::QuestionsOnly,
-            ClauseKind::Data => Acts::Record,
-            ClauseKind::Text => Acts::Guidance,
+            ClauseKind::Rule => ClauseEffect::QuestionsOnly,
+            ClauseKind::Data => ClauseEffect::Record,
+            ClauseKind::Text => ClauseEffect::Guidance,
         });
     }
     acts.into_iter().collect()
 }
 
-fn holding(all: &[(bool, Acts)]) -> Vec<Acts> {
+fn holding(all: &[(bool, ClauseEffect)]) -> Vec<ClauseEffect> {
     all.iter().filter(|(holds, _)| *holds).map(|(_, acts)| *acts).collect()
 }
 
-fn of_rule(policy: &Policy, rule: &Rule) -> Vec<Acts> {
+fn of_rule(policy: &Policy, rule: &Rule) -> Vec<ClauseEffect> {
     let asked = capabilities(policy, rule).into_iter().filter(|it| can_answer(policy, rule, *it));
-    let mut acts: Vec<Acts> = asked.flat_map(|it| in_capability(policy, rule, it)).collect();
+    let mut acts: Vec<ClauseEffect> =
+        asked.flat_map(|it| in_capability(policy, rule, it)).collect();
     if rule.creates.as_ref().is_some_and(|creates| creates.occasion.is_some()) {
-        acts.push(Acts::TaskOfChild);
+        acts.push(ClauseEffect::TaskOfChild);
     }
     if rule.rule.coded().is_some() && !acts.is_empty() {
-        acts.push(Acts::Code);
+        acts.push(ClauseEffect::Code);
     }
     acts
 }
@@ -131,7 +132,7 @@ fn can_answer(policy: &Policy, rule: &Rule, capability: Capability) -> bool {
     needed.is_empty() || needed.iter().any(|name| is_supplied(policy, capability, name))
 }
 
-fn in_capability(policy: &Policy, rule: &Rule, capability: Capability) -> Vec<Acts> {
+fn in_capability(policy: &Policy, rule: &Rule, capability: Capability) -> Vec<ClauseEffect> {
     let returns = |output: Output| output.is_returned_by(policy, rule);
     let refuses = can_refuse(rule);
     let creates = rule.creates.as_ref().filter(|creates| creates.occasion.is_none());
@@ -141,71 +142,84 @@ fn in_capability(policy: &Policy, rule: &Rule, capability: Capability) -> Vec<Ac
     let is_task = (creates.is_some() || has_actions) && !removes;
     let ratifies = Code::new(code::RATIFY).is_ok_and(|action| rule.can_create(&action));
     let is_private = returns(Output::DisclosureAllowed) || returns(Output::PrivilegedVisible);
-    let (acts, otherwise): (&[(bool, Acts)], _) = match capability {
+    let (acts, otherwise): (&[(bool, ClauseEffect)], _) = match capability {
         Capability::Exceptions => (
             &[
-                (can_flag(rule) && !returns(Output::MissingSignatures), Acts::WeeklyList),
-                (returns(Output::MissingSignatures), Acts::SignOff),
+                (can_flag(rule) && !returns(Output::MissingSignatures), ClauseEffect::WeeklyList),
+                (returns(Output::MissingSignatures), ClauseEffect::SignOff),
             ],
             None,
         ),
-        Capability::Checkpoints => (&[], Some(Acts::DatesOfChild)),
-        Capability::Sittings => (&[], Some(Acts::Calendar)),
+        Capability::Checkpoints => (&[], Some(ClauseEffect::DatesOfChild)),
+        Capability::Sittings => (&[], Some(ClauseEffect::Calendar)),
         Capability::Quorum => (
             &[
-                (refuses || returns(Output::Quorate), Acts::RefusesDecision),
-                (refuses && !policy.has_topic(&rule.clauses, "quorum"), Acts::RefusesAttendance),
+                (refuses || returns(Output::Quorate), ClauseEffect::RefusesDecision),
+                (
+                    refuses && !policy.has_topic(&rule.clauses, "quorum"),
+                    ClauseEffect::RefusesAttendance,
+                ),
             ],
-            Some(Acts::ShownOnAttendance),
+            Some(ClauseEffect::ShownOnAttendance),
         ),
         Capability::Booking => (
             &[
-                (refuses, Acts::RefusesBooking),
-                (removes, Acts::RemovesFromList),
-                (is_task && !ratifies, Acts::TaskOfBooking),
+                (refuses, ClauseEffect::RefusesBooking),
+                (removes, ClauseEffect::RemovesFromList),
+                (is_task && !ratifies, ClauseEffect::TaskOfBooking),
             ],
-            Some(Acts::ShownOnBooking),
+            Some(ClauseEffect::ShownOnBooking),
         ),
-        Capability::Routing => {
-            (&[(refuses || returns(Output::InRemit), Acts::RefusesBooking)], Some(Acts::Route))
-        }
+        Capability::Routing => (
+            &[(refuses || returns(Output::InRemit), ClauseEffect::RefusesBooking)],
+            Some(ClauseEffect::Route),
+        ),
         Capability::Paperwork => (
             &[
-                (returns(Output::MissingPapers), Acts::Checklist),
-                (removes, Acts::RemovesFromList),
-                (is_notice, Acts::TaskOfBooking),
-                (refuses && !returns(Output::MissingPapers), Acts::RefusesKeeping),
+                (returns(Output::MissingPapers), ClauseEffect::Checklist),
+                (removes, ClauseEffect::RemovesFromList),
+                (is_notice, ClauseEffect::TaskOfBooking),
+                (refuses && !returns(Output::MissingPapers), ClauseEffect::RefusesKeeping),
             ],
-            Some(Acts::ShownOnBooking),
+            Some(ClauseEffect::ShownOnBooking),
         ),
         Capability::Decision => (
             &[
-                (refuses && !is_private, Acts::RefusesDecision),
-                (ratifies, Acts::TaskAfterDecision),
-                (is_private, Acts::Access),
+                (refuses && !is_private, ClauseEffect::RefusesDecision),
+                (ratifies, ClauseEffect::TaskAfterDecision),
+                (is_private, ClauseEffect::Access),
             ],
-            Some(Acts::ShownOnDecision),
+            Some(ClauseEffect::ShownOnDecision),
         ),
         Capability::UrgentDecision => (
-            &[(refuses, Acts::RefusesUrgentDecision), (ratifies, Acts::TaskAfterDecision)],
-            Some(Acts::ShownOnDecision),
+            &[
+                (refuses, ClauseEffect::RefusesUrgentDecision),
+                (ratifies, ClauseEffect::TaskAfterDecision),
+            ],
+            Some(ClauseEffect::ShownOnDecision),
         ),
         Capability::FollowUp => (
             &[
-                (removes, Acts::RemovesFromList),
-                (is_notice && !needs_decision(policy, rule), Acts::TaskOfBooking),
-                (is_task && (!is_notice || needs_decision(policy, rule)), Acts::TaskAfterDecision),
-                (returns(Output::Responsible), Acts::TaskAfterDecision),
-                (refuses || returns(Output::MissingRecipients), Acts::RefusesCompletion),
-                (returns(Output::MissingContent) || returns(Output::Addressees), Acts::Letter),
-                (is_private, Acts::Access),
+                (removes, ClauseEffect::RemovesFromList),
+                (is_notice && !needs_decision(policy, rule), ClauseEffect::TaskOfBooking),
+                (
+                    is_task && (!is_notice || needs_decision(policy, rule)),
+                    ClauseEffect::TaskAfterDecision,
+                ),
+                (returns(Output::Responsible), ClauseEffect::TaskAfterDecision),
+                (refuses || returns(Output::MissingRecipients), ClauseEffect::RefusesCompletion),
+                (
+                    returns(Output::MissingContent) || returns(Output::Addressees),
+                    ClauseEffect::Letter,
+                ),
+                (is_private, ClauseEffect::Access),
             ],
             matches!(rule.rule, Mechanism::DueDate(_) | Mechanism::CutOff(_))
-                .then_some(Acts::ShownOnBooking),
+                .then_some(ClauseEffect::ShownOnBooking),
         ),
-        Capability::PlanCheck => (&[], Some(Acts::PlanCheck)),
-        Capability::Tracking => (&[], Some(Acts::Tracker)),
-        Capability::Reports => (&[], Some(Acts::Report)),
+        Capability::PlanCheck => (&[], Some(ClauseEffect::PlanCheck)),
+        Capability::Tracking => (&[], Some(ClauseEffect::Tracker)),
+        Capability::Reports => (&[], Some(ClauseEffect::Report)),
     };
     let acts = holding(acts);
     if acts.is_empty() { otherwise.into_iter().collect() } else { acts }

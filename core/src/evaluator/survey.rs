@@ -18,7 +18,7 @@ use crate::rulebook::{Policy, Rule};
 pub struct Survey(Policy);
 
 /// The clauses that apply to one child, each with its last days in time that are not met yet.
-pub type Applying = BTreeMap<ClauseId, BTreeSet<NaiveDate>>;
+pub type ApplyingClauses = BTreeMap<ClauseId, BTreeSet<NaiveDate>>;
 
 /// What a clause does in one case.
 #[derive(Debug, Clone, Default)]
@@ -76,11 +76,11 @@ impl Survey {
 
     /// The clauses that apply to a child. A time limit applies once its clock has started, and a rule with
     /// `for_each` if there is an entry. A coded rule applies if its conditions hold; its code is not called.
-    pub fn of(&self, question: &Question) -> Result<Applying, EvaluationError> {
+    pub fn of(&self, question: &Question) -> Result<ApplyingClauses, EvaluationError> {
         let rules = self.0.rules_about_children();
         let rule_answers =
             Prepared::run_one(&self.0, &rules, question, &WithoutCode, AnswerKind::Capability)?;
-        let mut applying = Applying::new();
+        let mut applying = ApplyingClauses::new();
         for rule_answer in rule_answers {
             if let Some(days) =
                 days_to_meet(&rule_answer, self.has_entry(rule_answer.rule, question))

@@ -17,7 +17,7 @@ pub(super) use check::check;
 pub use hearings::Hearings;
 
 use super::Policy;
-use crate::care::{About, Timeline, Told};
+use crate::care::{About, SourcedValue, Timeline};
 use crate::code::{Code, FactName};
 use crate::contract::fact;
 use crate::contract::hearings::{HearingFact, is_agreement, is_hearing};
@@ -201,8 +201,8 @@ pub fn current_facts<'a>(
     timeline: &Timeline,
     as_of: NaiveDate,
     known: impl Fn(&FactName) -> Option<Value>,
-) -> BTreeMap<String, Told> {
-    let mut facts: BTreeMap<String, Told> = BTreeMap::new();
+) -> BTreeMap<String, SourcedValue> {
+    let mut facts: BTreeMap<String, SourcedValue> = BTreeMap::new();
     let records: Vec<&Record> = records.collect();
     let hearings = Hearings::new(&records, dictionary, timeline, as_of);
     for (first, entries) in dictionary.recorded_by_fact() {
@@ -217,16 +217,18 @@ pub fn current_facts<'a>(
                 None if *since == fact::OPTION_CHOSEN_ON => of_plan(),
                 known => day(&known?),
             });
-            let told = |value| Told { value, known_on: as_of, may_be_earlier: false };
+            let sourced = |value| SourcedValue { value, known_on: as_of, may_be_earlier: false };
             facts.extend(
-                hearings.value(hearing_fact, entries, start).map(|it| (name.to_string(), told(it))),
+                hearings
+                    .value(hearing_fact, entries, start)
+                    .map(|it| (name.to_string(), sourced(it))),
             );
             continue;
         }
         let mut all: Vec<(NaiveDate, Value, (Scope, NaiveDate, About<'_>))> = Vec::new();
         for entry in entries.filter(|entry| records.iter().any(|it| it.kind == entry.from)) {
             let since = entry.since.as_ref().and_then(|start| {
-                let derived = facts.get(start.as_str()).map(|told| told.value.clone());
+                let derived = facts.get(start.as_str()).map(|sourced| sourced.value.clone());
                 day(&derived.or_else(|| known(start))?)
             });
             all.extend(records.iter().filter_map(|record| {
@@ -261,12 +263,12 @@ pub fn current_facts<'a>(
         let mut found: Vec<(NaiveDate, Value)> =
             current.map(|(date, value, _)| (*date, value.clone())).collect();
         found.sort_by_key(|(date, _)| *date);
-        let told = match found.last() {
+        let sourced = match found.last() {
             Some((last, _)) => Some((*last, combined(first.take, &found))),
             None => first.without_records().filter(|_| known(name).is_none()).map(|it| (as_of, it)),
         };
-        if let Some((known_on, value)) = told {
-            facts.insert(name.to_string(), Told { value, known_on, may_be_earlier: false });
+        if let Some((known_on, value)) = sourced {
+            facts.insert(name.to_string(), SourcedValue { value, known_on, may_be_earlier: false });
         }
     }
     facts

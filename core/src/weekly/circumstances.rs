@@ -50,7 +50,7 @@ pub enum Difference {
 
 /// Today's circumstances, with the days on which they began.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Present {
+pub struct PresentCircumstances {
     /// The values.
     pub circumstances: Circumstances,
     /// The day on which the child last lost a permanent home.
@@ -60,7 +60,7 @@ pub struct Present {
     is_known_unmatched: bool,
 }
 
-impl Present {
+impl PresentCircumstances {
     pub(super) fn of(child: &Course<'_>) -> Self {
         let plan = match (child.option(), child.has_plan()) {
             (Some(option), _) => Some(option),

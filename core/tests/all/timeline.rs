@@ -1,7 +1,9 @@
 //! Generates random histories of care, and checks that their timelines agree with what the generator did.
 
 use chrono::{Days, NaiveDate};
-use permanence_core::care::{CareHistory, Episode, PlanEntry, PlanSource, Teller, Timeline, facts};
+use permanence_core::care::{
+    CareHistory, Episode, FactSource, PlanEntry, PlanSource, Timeline, facts,
+};
 use permanence_core::scope::Scope;
 use proptest::prelude::*;
 use proptest::test_runner::RngSeed;
@@ -71,7 +73,7 @@ impl Life {
                     let source = if wait % 2 == 0 { PlanSource::Event } else { PlanSource::Record };
                     life.plans.push(PlanEntry::new(
                         source,
-                        Teller::Api,
+                        FactSource::Api,
                         day(life.today),
                         life.option,
                     ));

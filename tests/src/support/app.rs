@@ -17,7 +17,7 @@ use permanence_api::jobs::{self, Sent, send_mail};
 use permanence_api::plugins::Councils;
 use permanence_api::routes;
 use permanence_api::service::Services;
-use permanence_http::server::build_server_with;
+use permanence_http::server::build_plain_server;
 use reqwest::Method;
 use tempfile::TempDir;
 use tokio::sync::OnceCell;
@@ -75,7 +75,7 @@ impl TestApp {
     /// A server at [`NOW`] that only answers requests. It runs no imports or webhooks, and moves no reads to the audit log.
     pub async fn without_background_work(database: TestDatabase, councils: Councils) -> Self {
         let clock = Clock::Fixed(NOW.parse().expect("a moment"));
-        let build = |state, listener| build_server_with(state, listener, routes::configure);
+        let build = |state, listener| build_plain_server(state, listener, routes::configure);
         Self::start(database, councils, clock, &[], build).await
     }
 

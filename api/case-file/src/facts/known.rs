@@ -8,8 +8,8 @@ use permanence_cases::facts::child::{Child, child_load};
 use permanence_cases::facts::record::CaseFact;
 use permanence_cases::facts::sheet::Sheet;
 use permanence_core::FactName;
-use permanence_core::care::{Account, Settled};
-use permanence_panel::due_work::{About, Extent, catch_up};
+use permanence_core::care::{Account, ChosenFact};
+use permanence_panel::due_work::{DueWorkFor, Extent, catch_up};
 use permanence_service::access::sealed::Seal;
 use permanence_service::codes::edition;
 use permanence_service::pages::whole_page;
@@ -77,7 +77,7 @@ async fn known(
     caller: &Caller,
     case_id: CaseId,
 ) -> Result<Vec<KnownFact>, ServiceError> {
-    catch_up(&services.context(caller.clone())?, About::Case(case_id), Extent::Status).await?;
+    catch_up(&services.context(caller.clone())?, DueWorkFor::Case(case_id), Extent::Status).await?;
     let work = services.work(caller);
     let child = work.list(async move |conn, caller| {
         child_load(conn, &caller.council, &caller.scope, case_id).await
@@ -121,13 +121,18 @@ pub(super) fn of_person(fact: &CaseFact, accounts: &[Account], seal: &Seal) -> K
     }
 }
 
-fn of_source(child: &Child, name: &str, fact: &Settled, accounts: &[Account]) -> Option<KnownFact> {
+fn of_source(
+    child: &Child,
+    name: &str,
+    fact: &ChosenFact,
+    accounts: &[Account],
+) -> Option<KnownFact> {
     Some(KnownFact {
         name: FactName::new(name).ok()?,
-        value: fact.told.value.clone(),
+        value: fact.sourced.value.clone(),
         dated_on: None,
         source: fact.by.as_str().to_owned(),
-        known_on: Some(fact.told.known_on),
+        known_on: Some(fact.sourced.known_on),
         note: None,
         recorded_at: child.brought_at(fact.by),
         version: 0,
@@ -136,7 +141,7 @@ fn of_source(child: &Child, name: &str, fact: &Settled, accounts: &[Account]) ->
 }
 
 /// The values of the other sources for a fact; the source whose value applies is left out.
-fn others(name: &str, counts: Option<&Settled>, accounts: &[Account]) -> Vec<OtherValue> {
+fn others(name: &str, counts: Option<&ChosenFact>, accounts: &[Account]) -> Vec<OtherValue> {
     let other = |account: &Account| {
         let told = account.facts.get(name)?;
         let is_other = counts.is_none_or(|counts| counts.by != account.by);

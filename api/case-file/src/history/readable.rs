@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 
 use permanence_cases::imported::BLANKED;
 use permanence_cases::merged::with_duplicates;
-use permanence_cases::owners::{Foreign, named_by_source};
+use permanence_cases::owners::{OtherChildrensData, named_by_source};
 use permanence_cases::service::case_of;
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
@@ -30,7 +30,7 @@ pub struct ReadableCase {
     pub case_id: CaseId,
     /// The case and its merged duplicates, whose logs have the earlier events of its records.
     pub(crate) cases: Vec<CaseId>,
-    pub(crate) foreign: Foreign,
+    pub(crate) foreign: OtherChildrensData,
     /// The other cases that the caller may see.
     pub(crate) scope: CaseScope,
     rights: BTreeSet<Right>,
@@ -57,7 +57,7 @@ impl ReadableCase {
                 }
             }
             let moves = paper_moves(conn, &caller.council).await?;
-            let foreign = Foreign::of(conn, &caller.council, &case).await?;
+            let foreign = OtherChildrensData::of(conn, &caller.council, &case).await?;
             Ok(Self {
                 case_id,
                 cases: with_duplicates(&case),

@@ -6,7 +6,7 @@ use chrono::{DateTime, NaiveDate, Utc};
 use itertools::Itertools as _;
 use permanence_cases::merged::{duplicates, has_left};
 use permanence_cases::service::case_of;
-use permanence_panel::due_work::{About, Extent, catch_up};
+use permanence_panel::due_work::{DueWorkFor, Extent, catch_up};
 use permanence_service::pages::{one_more, whole_page};
 use permanence_service::{Caller, CouncilContext, ServiceError, Services, Work};
 use permanence_store::Conn;
@@ -55,7 +55,7 @@ pub(crate) async fn changes(
     limit: u16,
 ) -> Result<(Vec<CaseChange>, Option<i64>), ServiceError> {
     let case_id = readable.case_id;
-    catch_up(context, About::Case(case_id), Extent::All).await?;
+    catch_up(context, DueWorkFor::Case(case_id), Extent::All).await?;
     let filters = readable.cases.iter().copied().map(changes_of).collect();
     page_of_changes(context.work(), filters, before, limit, Some(readable)).await
 }
@@ -116,7 +116,7 @@ pub(crate) async fn as_of(
     at: DateTime<Utc>,
 ) -> Result<Vec<RecordVersion>, ServiceError> {
     let case_id = readable.case_id;
-    catch_up(context, About::Case(case_id), Extent::All).await?;
+    catch_up(context, DueWorkFor::Case(case_id), Extent::All).await?;
     let (own, until) = (readable.clone(), Some(at + chrono::TimeDelta::microseconds(1)));
     let standing = context.work().list(async move |conn, caller| {
         let mut standing: HashMap<(String, AnyId), AuditEvent> = HashMap::new();

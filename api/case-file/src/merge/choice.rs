@@ -6,7 +6,7 @@ use permanence_cases::care_events::history::{EPISODE, REVIEW};
 use permanence_cases::care_events::origin::SOURCE;
 use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::facts::record::{CaseFact, ListedFacts};
-use permanence_core::care::Teller;
+use permanence_core::care::FactSource;
 use permanence_core::panel::{SittingStatus, TaskState};
 use permanence_panel::bookings::record::Booking;
 use permanence_panel::sittings::store::sitting_get;
@@ -163,7 +163,7 @@ fn is_same_event(new: &CareEvent, known: &CareEvent) -> bool {
     };
     let is_alike = (&new.kind, new.started_on) == (&known.kind, known.started_on)
         && new.withdrawn_on.or(known.withdrawn_on).is_none()
-        && Teller::of(&new.source) == Teller::of(&known.source)
+        && FactSource::of(&new.source) == FactSource::of(&known.source)
         // An open episode is kept beside an ended one, because it may show that the end is wrong.
         && (new.ended_on.is_some() || known.ended_on.is_none())
         && ([EPISODE, REVIEW].contains(&new.kind.as_str()) || content(new) == content(known));

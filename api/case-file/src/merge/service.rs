@@ -8,10 +8,10 @@ use permanence_cases::record::{Case, CaseKind};
 use permanence_cases::retention::sealing::seal_changed;
 use permanence_cases::service::case_of;
 use permanence_cases::store::{case_get, case_lock_in_txn, case_remaining};
-use permanence_core::care::Teller;
+use permanence_core::care::FactSource;
 use permanence_service::access::claims::refuse_only_named;
 use permanence_service::access::is_in_scope;
-use permanence_service::audit::access::{Named, record_refusal};
+use permanence_service::audit::access::{RequestedRecords, record_refusal};
 use permanence_service::external::record::{ExternalRef, ReferredKind};
 use permanence_service::external::service::claim_together_in_txn;
 use permanence_service::external::store::external_ref_find;
@@ -111,7 +111,8 @@ pub async fn merge(
             CaseIdentifier::External(key) => Some((ReferredKind::Case, key)),
             CaseIdentifier::Id(_) => None,
         });
-        let named = Named { ids: Vec::new(), external: external.collect(), reference: None };
+        let named =
+            RequestedRecords { ids: Vec::new(), external: external.collect(), reference: None };
         record_refusal(services, caller, named, false).await?;
     }
     merged
@@ -144,8 +145,8 @@ async fn merge_in_txn(
     moves::records(unit, &other, &case, &merge.moved).await?;
     moves::facts(unit, &own, &other, &merge.moved, today).await?;
     moves::end_entries(unit, &other, &merge.left, Some(today)).await?;
-    let has_imported =
-        !own.lists.is_empty() || own.events.iter().any(|it| Teller::of(&it.source) != Teller::Api);
+    let has_imported = !own.lists.is_empty()
+        || own.events.iter().any(|it| FactSource::of(&it.source) != FactSource::Api);
     join(&mut case, &mut duplicate, &mut merge, has_imported, today)?;
     duplicate_link_in_txn(unit.tx, unit.council, duplicate.id, Some(case.id)).await?;
     let outcome = MergeOutcome { case_id: case.id, duplicate_id: duplicate.id, merge };

@@ -8,7 +8,7 @@ use permanence_cases::routes::CasePath;
 use permanence_cases::service as cases;
 use permanence_http::auth::{Authz, Scope, scope};
 use permanence_http::{Json, Path, Reply, Routes};
-use permanence_panel::due_work::{About, Extent, catch_up};
+use permanence_panel::due_work::{DueWorkFor, Extent, catch_up};
 use permanence_service::CouncilContext;
 use permanence_service::access::is_in_scope;
 
@@ -52,7 +52,7 @@ async fn get_case_overview(
         forms: covering(context_with::<scope::FormsRead>(&who).await?, &case).await?,
     };
     let extent = if permitted.panel.is_some() { Extent::All } else { Extent::Status };
-    catch_up(&context, About::Case(case.id), extent).await?;
+    catch_up(&context, DueWorkFor::Case(case.id), extent).await?;
     let child = child_of(&context, case.id).await?;
     let sheet = child.sheet(context.policy(today)?.dictionary(), today)?;
     Ok(Json(overview(&context, &permitted, &sheet).await?))

@@ -4,7 +4,7 @@
 use permanence_api_macros::op;
 use permanence_cases::retention::views::tag;
 use permanence_cases::routes::CasePath;
-use permanence_cases::single::Unchecked;
+use permanence_cases::single::UnscopedCase;
 use permanence_cases::views::CaseView;
 use permanence_http::auth::{PendingAuthz, scope};
 use permanence_http::{Path, Reply, Routes, Tagged};
@@ -37,7 +37,7 @@ async fn get_case(
 ) -> Reply<Tagged<CaseView>> {
     let (services, council, principal) = who.parts();
     let (found, list) =
-        Unchecked::read(services, council, &principal.subject, path.case_id.into()).await?;
+        UnscopedCase::read(services, council, &principal.subject, path.case_id.into()).await?;
     let who = who.complete(list).await?;
     let (services, caller) = (who.services(), who.caller());
     let (case, retention) = found.for_caller(services, &caller).await?;

@@ -17,7 +17,7 @@ use permanence_drift::findings::listing::findings_of_child;
 use permanence_drift::findings::routes::{ExceptionView, view as exception_view};
 use permanence_drift::findings::service::{FindingFilter, FindingQuestion};
 use permanence_drift::steps::is_done_by_review;
-use permanence_drift::steps::sight::Sight;
+use permanence_drift::steps::sight::StepVisibility;
 use permanence_drift::steps::views::StepForm;
 use permanence_drift::trackers::decisions::FollowedDecisions;
 use permanence_drift::trackers::lists as trackers;
@@ -220,7 +220,7 @@ async fn drift_part(
     sheet: &Sheet<'_>,
 ) -> Result<DriftPart, ServiceError> {
     let Some(context) = &permitted.drift else { return Ok(DriftPart::default()) };
-    let sight = Sight::of(&context.caller, permitted.panel.as_ref().map(|it| &it.caller));
+    let sight = StepVisibility::of(&context.caller, permitted.panel.as_ref().map(|it| &it.caller));
     let (case, today) = (&sheet.child.case, sheet.as_of);
     let filter = FindingFilter { case_id: Some(case.id), ..FindingFilter::default() };
     let question = FindingQuestion::first(usize::from(MAX_ENTRIES), filter, today);

@@ -2,7 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_api_macros::dto;
-use permanence_cases::facts::complete::{Current, Source};
+use permanence_cases::facts::complete::{CurrentSource, Source};
 use permanence_cases::facts::sheet::Sheet;
 use permanence_core::care::{CodedValue as _, Episode, Home, Plan, TimeInCare};
 use permanence_service::access::sealed::Seal;
@@ -102,7 +102,7 @@ pub struct CareEpisodeView {
 impl CareTimeline {
     pub(super) fn of(sheet: &Sheet<'_>, seal: &Seal, has_tracking_day: bool) -> Self {
         let (timeline, complete) = (&sheet.timeline, sheet.complete);
-        let last_day = |kind: Option<Current>| Some(kind?.to.unwrap_or(sheet.as_of));
+        let last_day = |kind: Option<CurrentSource>| Some(kind?.to.unwrap_or(sheet.as_of));
         let has_steps = has_tracking_day
             || sheet.child.first_day.is_some()
             || complete.episodes.source != Source::Files;

@@ -10,10 +10,10 @@ use permanence_drift::findings::service::{FindingFilter, FindingQuestion};
 use permanence_pages::Document;
 use permanence_panel::bookings::agenda_page::agenda;
 use permanence_panel::bookings::lists::{self, AgendaItem};
-use permanence_panel::bookings::service::{self as bookings, Judged};
+use permanence_panel::bookings::service::{self as bookings, AssessedItem};
 use permanence_panel::decisions::record::{Decision, DecisionFilter};
 use permanence_panel::decisions::service as decisions;
-use permanence_panel::papers::kept::Kept;
+use permanence_panel::papers::kept::PaperCutoff;
 use permanence_panel::papers::record::Paper;
 use permanence_panel::people::names::Names;
 use permanence_panel::sittings::page::{date_text, opened};
@@ -124,7 +124,7 @@ async fn earlier_decisions(
 async fn papers(
     reader: &PackReader,
     policy: &Policy,
-    judged: &Judged,
+    judged: &AssessedItem,
     entries: &[AgendaItem],
     printed: &mut Vec<Paper>,
 ) -> Result<Vec<PackPaper>, ServiceError> {
@@ -135,7 +135,7 @@ async fn papers(
     let mut papers = Vec::new();
     let received = judged.judgement.papers();
     let present = reader.panel_today.as_ref().map(|it| it.caller.scope.clone()).unwrap_or_default();
-    let kept = Kept::of(&present, &judged.item);
+    let kept = PaperCutoff::of(&present, &judged.item);
     let all = received.iter().filter(|it| !it.is_approval_among(received)).chain(&beside);
     for paper in all.filter_map(|it| kept.paper(it.clone())) {
         let file = content(reader, policy, &judged.item, entries, &paper).await?;

@@ -7,7 +7,7 @@ use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::facts::sheet::Sheet;
 use permanence_core::Finding;
 use permanence_core::care::{CodedValue as _, LegalStatus, Placement};
-use permanence_core::care::{Plan, Teller};
+use permanence_core::care::{FactSource, Plan};
 use permanence_core::contract::record::day;
 use permanence_core::evaluation::Severity;
 use permanence_core::rulebook::Policy;
@@ -181,7 +181,7 @@ fn decision(policy: &Policy, decision: &Decision, care: Option<&Sheet<'_>>) -> V
     let request = decision.facts.get("requestType").and_then(Value::as_str);
     let times = care.iter().flat_map(|sheet| sheet.timeline.times_in_care());
     let mut entries = times.flat_map(|time| &time.plans).flat_map(|plan| &plan.entries);
-    let chosen = entries.find(|it| it.by == Teller::Panel && it.on == decision.decided_on);
+    let chosen = entries.find(|it| it.by == FactSource::Panel && it.on == decision.decided_on);
     let about = [("Request", request), ("Plan", chosen.and_then(|it| it.option.as_deref()))];
     let more =
         lines(about.map(|(name, code)| (name, code.map(|code| label(policy, code))))) + &more;

@@ -6,7 +6,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use itertools::Itertools as _;
-use permanence_cases::protections::lost::{self, Lost};
+use permanence_cases::protections::lost::{self, LostProtections};
 use permanence_cases::protections::record::{Protected, Protections};
 use permanence_core::CouncilCode;
 use permanence_panel::calendars::revoked::still_working;
@@ -17,7 +17,7 @@ use permanence_store::{Conn, Store, StoreError};
 
 use super::log::{Line, Log, entries};
 use super::record::Target;
-use super::waiting::{Content, Waiting};
+use super::waiting::{Content, MissingEntry};
 
 /// The logged restrictions, grants and holds, grouped by whether a copy wrote them and by the branch of the database's history.
 /// Positions in the audit log can be compared only within one group.
@@ -26,7 +26,7 @@ type Branches = BTreeMap<(bool, Option<AnyId>), Vec<Protections>>;
 /// The result of comparing a destruction log with a database.
 pub(super) struct LogComparison {
     /// The undecided entries that the database lacks.
-    pub waiting: Vec<Waiting>,
+    pub waiting: Vec<MissingEntry>,
     /// The names of the logged redactions that the database has.
     pub present: Vec<String>,
     /// The number of redactions that the database lacks and that no known copy wrote, including rejected ones.
@@ -78,7 +78,12 @@ pub(super) async fn find(
     all.retain(|it| !seen.contains(&it.id));
     all.extend(openings);
     all.extend(still_working(store, council, &calendars).await?.into_iter().map(|id| {
-        Waiting::new("", format!("{council} calendar {id}"), false, Content::RevokedCalendar(id))
+        MissingEntry::new(
+            "",
+            format!("{council} calendar {id}"),
+            false,
+            Content::RevokedCalendar(id),
+        )
     }));
     let known: BTreeSet<_> =
         entries(store, council).await?.iter().map(|it| it.redaction.id).collect();
@@ -90,12 +95,12 @@ pub(super) async fn find(
             (entry.redaction.decided_at.iter().join(""), Content::Redaction(entry.clone()));
         match known.contains(&entry.redaction.id) {
             true => present.push(entry.name()),
-            false => all.push(Waiting::new(&key, entry.name(), is_of_copy, content)),
+            false => all.push(MissingEntry::new(&key, entry.name(), is_of_copy, content)),
         }
     }
     let decided = store.read(async |conn: &mut Conn| decided_list(conn, council).await).await?;
     // A rejection in the log settles only entries of a known copy, because an exact clone may have rejected genuine ones.
-    let is_settled = |it: &Waiting| it.is_of_copy && rejected.get(&it.id) == Some(&true);
+    let is_settled = |it: &MissingEntry| it.is_of_copy && rejected.get(&it.id) == Some(&true);
     let removals = all.iter().map(|it| i64::from(it.stops_start())).sum();
     all.retain(|it| !(decided.contains(&it.id) || is_settled(it)));
     all.iter_mut().for_each(|it| it.was_rejected = rejected.contains_key(&it.id));
@@ -106,8 +111,8 @@ async fn protections(
     branches: &Branches,
     store: &Store,
     council: &CouncilCode,
-) -> Result<Vec<Waiting>, StoreError> {
-    let mut found: Vec<(bool, Protected, Lost)> = Vec::new();
+) -> Result<Vec<MissingEntry>, StoreError> {
+    let mut found: Vec<(bool, Protected, LostProtections)> = Vec::new();
     let trunk =
         branches.iter().filter(|((_, branch), _)| branch.is_none()).flat_map(|(_, lines)| lines);
     for (&(is_of_copy, branch), lines) in branches {
@@ -121,7 +126,7 @@ async fn protections(
         found.extend(new.map(|(of, lost)| (is_of_copy, of, lost)));
     }
     // A later branch can restore what an earlier one lifted, so only the latest branch of a case may lift anything.
-    let position = |it: &Lost| it.lines.iter().map(|it| it.position).max();
+    let position = |it: &LostProtections| it.lines.iter().map(|it| it.position).max();
     let own = found.iter().filter(|it| !it.0).map(|(_, of, it)| (*of, position(it)));
     let latest: BTreeMap<_, _> = own.sorted().collect();
     let mut all = Vec::new();
@@ -132,7 +137,7 @@ async fn protections(
         if lost.protects() || lost.change.as_ref().is_some_and(|it| !it.opening().is_empty()) {
             let key = serde_json::to_string(&lost.lines)?;
             let content = Content::Protections(of, Box::new(lost));
-            all.push(Waiting::new(&key, name(council, of), is_of_copy, content));
+            all.push(MissingEntry::new(&key, name(council, of), is_of_copy, content));
         }
     }
     Ok(all)
@@ -142,7 +147,7 @@ async fn protections(
 async fn openings(
     store: &Store,
     council: &CouncilCode,
-) -> Result<(Vec<String>, Vec<Waiting>), StoreError> {
+) -> Result<(Vec<String>, Vec<MissingEntry>), StoreError> {
     let council = council.clone();
     let read = async move |conn: &mut Conn| {
         let (mut seen, mut all) = (Vec::new(), Vec::new());
@@ -151,7 +156,7 @@ async fn openings(
             if let Some((of, lost)) = lost::opening(conn, &council, lines, it.position).await? {
                 let (id, name) = (it.entry.clone(), name(&council, of));
                 let content = Content::Opening(of, Box::new(lost));
-                all.push(Waiting {
+                all.push(MissingEntry {
                     id,
                     name,
                     is_of_copy: it.is_of_copy,

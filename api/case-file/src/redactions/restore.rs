@@ -6,7 +6,7 @@ use std::fmt;
 use std::path::Path;
 
 use chrono::{DateTime, Utc};
-use permanence_cases::protections::lost::{self, Lost};
+use permanence_cases::protections::lost::{self, LostProtections};
 use permanence_cases::protections::record::{Protected, Protections};
 use permanence_cases::protections::returned::{APPLY_LOG, log_caller, remember_in_txn};
 use permanence_panel::calendars::revoked::revoke_again;
@@ -25,7 +25,7 @@ use permanence_store::{Store, StoreError, Tx};
 use super::again;
 use super::log::{Entry, append_unwritten};
 use super::review::Review;
-use super::waiting::{Content, Waiting};
+use super::waiting::{Content, MissingEntry};
 
 /// What applying an entry did.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -69,7 +69,7 @@ impl Review {
         &self,
         store: &Store,
         now: DateTime<Utc>,
-        chosen: &[&Waiting],
+        chosen: &[&MissingEntry],
         accepted: &[RedactionId],
     ) -> Result<Vec<(String, Outcome)>, ServiceError> {
         if self.shows_loss() && chosen.iter().any(|it| !it.is_of_copy) {
@@ -228,7 +228,7 @@ impl Review {
     }
 }
 
-fn outcome_of(lost: &Lost) -> Outcome {
+fn outcome_of(lost: &LostProtections) -> Outcome {
     match &lost.change {
         Some(change) if change.opening().is_empty() && lost.earlier.is_empty() => Outcome::Now,
         Some(_) => Outcome::Opens,

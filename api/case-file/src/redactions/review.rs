@@ -4,14 +4,14 @@
 use std::fmt;
 
 use permanence_core::CouncilCode;
-use permanence_service::audit::checkpoint::{Checkpoint, Found};
+use permanence_service::audit::checkpoint::{Checkpoint, CheckpointMatch};
 use permanence_service::destruction_log::lineage::{Database, Lineage};
 use permanence_service::destruction_log::store::redaction_count;
 use permanence_store::{Conn, Store, StoreError, Tx};
 
 use super::lacking;
 use super::log::Log;
-use super::waiting::Waiting;
+use super::waiting::MissingEntry;
 
 /// A gap between positions in the audit log that only a recorded restore creates.
 const JUMP: i64 = 1_000_000_000;
@@ -19,7 +19,7 @@ const JUMP: i64 = 1_000_000_000;
 pub struct Review {
     pub council: CouncilCode,
     pub database: Database,
-    pub waiting: Vec<Waiting>,
+    pub waiting: Vec<MissingEntry>,
     /// The names of the redactions that both the log and the database have.
     pub present: Vec<String>,
     pub doubts: Vec<Doubt>,
@@ -113,7 +113,7 @@ impl Review {
                 // This is the first start after an upgrade.
                 // Version 1.0.0 has applied its own lines, except those of cases that an earlier restore lost.
                 waiting.retain(|it| it.lost().is_none_or(|it| it.change.is_some()));
-                let is_of_copy = |entry: &&mut Waiting| {
+                let is_of_copy = |entry: &&mut MissingEntry| {
                     entry.redaction().is_some() || entry.position() > Some(database.head + JUMP)
                 };
                 let has_copy =
@@ -139,7 +139,7 @@ impl Review {
     }
 
     /// The entries that lift protection or destroy data, and so wait for an operator.
-    pub fn undecided(&self) -> impl Iterator<Item = &Waiting> {
+    pub fn undecided(&self) -> impl Iterator<Item = &MissingEntry> {
         self.waiting.iter().filter(|it| it.needs_decision())
     }
 
@@ -156,7 +156,8 @@ impl Review {
     /// Whether the database has lost changes: the log or the checkpoints have later positions that no known copy wrote.
     #[must_use]
     pub fn shows_loss(&self) -> bool {
-        let is_later = |it: &Waiting| !it.is_of_copy && it.position() > Some(self.database.head);
+        let is_later =
+            |it: &MissingEntry| !it.is_of_copy && it.position() > Some(self.database.head);
         self.is_behind || self.waiting.iter().any(is_later)
     }
 }
@@ -179,8 +180,8 @@ async fn has_lost_events(
     };
     let Some(last) = last else { return Ok(false) };
     Ok(match last.find(store).await? {
-        Found::Event(_) => false,
-        Found::Gap { .. } => database.has_recovered,
-        Found::End | Found::Other => true,
+        CheckpointMatch::Event(_) => false,
+        CheckpointMatch::Gap { .. } => database.has_recovered,
+        CheckpointMatch::End | CheckpointMatch::Other => true,
     })
 }

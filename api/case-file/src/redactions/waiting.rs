@@ -7,7 +7,7 @@ use chrono::{DateTime, NaiveDate, Utc};
 use itertools::Itertools as _;
 use permanence_cases::facts::child::child_load;
 use permanence_cases::protections::change::Change;
-use permanence_cases::protections::lost::Lost;
+use permanence_cases::protections::lost::LostProtections;
 use permanence_cases::protections::record::Protected;
 use permanence_cases::record::CaseStatus;
 use permanence_cases::retention::{hold_in_force, is_on_hold};
@@ -22,7 +22,7 @@ use sha2::{Digest as _, Sha256};
 use super::log::Entry;
 use super::record::Target;
 
-pub struct Waiting {
+pub struct MissingEntry {
     /// The short id that an operator types.
     /// It is not the redaction's id, because a copy of the database can approve the same request.
     pub id: String,
@@ -38,13 +38,13 @@ pub struct Waiting {
 pub(super) enum Content {
     Redaction(Box<Entry>),
     /// Restrictions, grants or holds of which nothing is applied yet.
-    Protections(Protected, Box<Lost>),
+    Protections(Protected, Box<LostProtections>),
     /// What remains of such lines once the added protection is applied: the part that lifts protection.
-    Opening(Protected, Box<Lost>),
+    Opening(Protected, Box<LostProtections>),
     RevokedCalendar(CalendarFeedId),
 }
 
-impl Waiting {
+impl MissingEntry {
     pub(super) fn new(key: &str, name: String, is_of_copy: bool, content: Content) -> Self {
         let id = hex::encode(Sha256::digest(format!("{name} {key}"))).chars().take(12).collect();
         Self { id, name, is_of_copy, was_rejected: false, content }
@@ -133,7 +133,7 @@ impl Waiting {
         if let Content::Redaction(entry) = &self.content { Some(entry) } else { None }
     }
 
-    pub(super) fn lost(&self) -> Option<&Lost> {
+    pub(super) fn lost(&self) -> Option<&LostProtections> {
         match &self.content {
             Content::Protections(_, lost) | Content::Opening(_, lost) => Some(lost),
             _ => None,

@@ -1,7 +1,7 @@
 //! The result of verifying an audit log: the state of its hash chain, and the rows that differ from their last events.
 
 use permanence_api_macros::dto;
-use permanence_service::audit::checkpoint::{Checkpoint, Found};
+use permanence_service::audit::checkpoint::{Checkpoint, CheckpointMatch};
 use permanence_service::audit::service::ChainCheck;
 use permanence_store::ids::AnyId;
 
@@ -40,7 +40,7 @@ pub struct Verified {
     /// Position of the checkpoint from which the verification continued.
     pub continued_from: Option<i64>,
     /// The checkpoints that are not in the chain.
-    pub unmet: Vec<(Checkpoint, Found)>,
+    pub unmet: Vec<(Checkpoint, CheckpointMatch)>,
     /// The comparison of the records with their events; `None` if it was not made.
     pub records: Option<Compared>,
 }

@@ -5,7 +5,7 @@ use permanence_http::auth::{Authz, scope};
 use permanence_http::problem::Problem;
 use permanence_http::{Json, Query, Reply, Routes};
 use permanence_service::ServiceError;
-use permanence_service::audit::checkpoint::{Checkpoint, Found};
+use permanence_service::audit::checkpoint::{Checkpoint, CheckpointMatch};
 use uuid::Uuid;
 
 use super::record::{Difference, RowFault};
@@ -150,10 +150,10 @@ async fn verify_audit_chain(
     let verified = verified.map_err(ServiceError::from)?;
     let (intact, head) = (verified.is_intact(), verified.chain.head.as_ref());
     let status = match verified.unmet.first().map(|(_, found)| found) {
-        None | Some(Found::Event(_)) => CheckpointStatus::Matches,
-        Some(Found::Other) => CheckpointStatus::Differs,
-        Some(Found::End) => CheckpointStatus::BeyondEnd,
-        Some(Found::Gap { .. }) => CheckpointStatus::LostInRecovery,
+        None | Some(CheckpointMatch::Event(_)) => CheckpointStatus::Matches,
+        Some(CheckpointMatch::Other) => CheckpointStatus::Differs,
+        Some(CheckpointMatch::End) => CheckpointStatus::BeyondEnd,
+        Some(CheckpointMatch::Gap { .. }) => CheckpointStatus::LostInRecovery,
     };
     let differences = verified.records.iter().flat_map(|records| &records.differences).take(LISTED);
     Ok(Json(AuditChainView {

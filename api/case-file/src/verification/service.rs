@@ -1,7 +1,7 @@
 //! Verifies a council's audit log, for both the command line and the API: the checkpoints, the hash chain, and then the records.
 
 use permanence_core::CouncilCode;
-use permanence_service::audit::checkpoint::{Checkpoint, Found};
+use permanence_service::audit::checkpoint::{Checkpoint, CheckpointMatch};
 use permanence_service::audit::service::verify_chain_from;
 use permanence_store::{Store, StoreError};
 
@@ -28,10 +28,10 @@ pub async fn verify(
     let others = options.checkpoints.iter().filter(|it| options.from.as_ref() != Some(it));
     for checkpoint in others.chain(&options.from) {
         match checkpoint.find(store).await? {
-            Found::Event(at) if options.from.as_ref() == Some(checkpoint) => {
+            CheckpointMatch::Event(at) if options.from.as_ref() == Some(checkpoint) => {
                 continued_from = Some(at);
             }
-            Found::Event(_) => {}
+            CheckpointMatch::Event(_) => {}
             other => unmet.push((checkpoint.clone(), other)),
         }
     }

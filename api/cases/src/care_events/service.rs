@@ -26,7 +26,7 @@ use crate::closure::{refuse_after_closure, reopen_for_return};
 use crate::facts::child::child_load;
 use crate::facts::kind::refuse_care_of_carer;
 use crate::merged::unmerged_in_txn;
-use crate::owners::Foreign;
+use crate::owners::OtherChildrensData;
 use crate::protections::service::log_changes;
 use crate::record::Case;
 use crate::retention::sealing::seal_changed;
@@ -170,7 +170,11 @@ pub async fn get_event(
                 return Err(ServiceError::NotFound);
             }
             case_of(conn, caller, event.case_id).await?;
-        } else if Foreign::of(conn, &caller.council, &case).await?.records.contains(&id.untyped()) {
+        } else if OtherChildrensData::of(conn, &caller.council, &case)
+            .await?
+            .records
+            .contains(&id.untyped())
+        {
             return Err(ServiceError::NotFound);
         }
         Ok(event)
@@ -191,7 +195,7 @@ pub async fn list_events(
     let key = |event: &CareEvent| event.id;
     let page = services.work(caller).page(limit, key, async move |conn, caller, rows| {
         let case = case_of(conn, caller, case_id).await?;
-        let foreign = Foreign::of(conn, &caller.council, &case).await?;
+        let foreign = OtherChildrensData::of(conn, &caller.council, &case).await?;
         let rows = foreign.rows_for(rows);
         let mut found =
             care_event_list(conn, &caller.council, case_id, &kinds, after, rows).await?;

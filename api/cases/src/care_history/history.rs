@@ -5,8 +5,8 @@
 
 use chrono::NaiveDate;
 use permanence_core::care::{
-    Adoption, AdoptionDecision, CareHistory, Coverage, Episode, PreviousPermanence, Review,
-    Stretch, Teller,
+    Adoption, AdoptionDecision, CareHistory, Coverage, Episode, FactSource, PreviousPermanence,
+    Review, Stretch,
 };
 use permanence_service::signs;
 use serde::Serialize;
@@ -141,7 +141,7 @@ fn add_event(history: &mut CareHistory, event: &CareEvent) -> bool {
             let is_read = push(&mut history.episodes, event, "startedOn", "endedOn");
             // For a synced episode, `source_key` is its id in the case system. That id distinguishes it from episodes
             // that users entered.
-            let is_synced = is_read && Teller::of(&event.source) == Teller::Api;
+            let is_synced = is_read && FactSource::of(&event.source) == FactSource::Api;
             if let Some(episode) = history.episodes.last_mut().filter(|_| is_synced) {
                 episode.source.id.clone_from(&event.source_key);
             }

@@ -6,7 +6,7 @@ use std::collections::HashSet;
 
 use chrono::NaiveDate;
 use itertools::Itertools as _;
-use permanence_core::care::{CodedValue as _, CollectionYear, EndReason, EpisodeStart, Teller};
+use permanence_core::care::{CodedValue as _, CollectionYear, EndReason, EpisodeStart, FactSource};
 use permanence_service::fact_sheet::local_day;
 use serde_json::Value;
 
@@ -93,7 +93,8 @@ pub fn later_admission<'a>(
     let counts = |it: &&CareEvent| it.kind == EPISODE && it.withdrawn_on.is_none();
     let last =
         own.into_iter().filter(counts).max_by_key(|it| it.ended_on.unwrap_or(NaiveDate::MAX))?;
-    let returned = all.iter().filter(counts).filter(|it| Teller::of(&it.source) == Teller::Ssda903);
+    let returned =
+        all.iter().filter(counts).filter(|it| FactSource::of(&it.source) == FactSource::Ssda903);
     let later = returned
         .filter(|it| is_admission(it) && is_over(last, it) && last.started_on < it.started_on);
     later.filter_map(|it| it.started_on).min()
@@ -124,7 +125,7 @@ pub(crate) fn drop_repeats(
     imported: &Imported,
     returned_to: Option<NaiveDate>,
 ) {
-    if events.iter().all(|event| Teller::of(&event.source) != Teller::Api) {
+    if events.iter().all(|event| FactSource::of(&event.source) != FactSource::Api) {
         return;
     }
     if let Some(from) = synced_from(events, imported) {
@@ -135,7 +136,7 @@ pub(crate) fn drop_repeats(
                 kind => event.started_on >= Some(from) && imported.is_complete(kind),
             };
             let is_later = back_on.is_some() && event.started_on >= back_on;
-            let is_older = (Teller::of(&event.source) == Teller::Ssda903 && !is_later)
+            let is_older = (FactSource::of(&event.source) == FactSource::Ssda903 && !is_later)
                 || (imported.has_stopped(event) && !is_synced(event, imported));
             !(is_replaced && is_older)
         });
@@ -143,11 +144,11 @@ pub(crate) fn drop_repeats(
     let is_compared = |event: &&CareEvent| {
         ONCE_A_DAY.contains(&event.kind.as_str())
             && !imported.is_overtaken(event)
-            && matches!(Teller::of(&event.source), Teller::Api | Teller::Ssda903)
+            && matches!(FactSource::of(&event.source), FactSource::Api | FactSource::Ssda903)
     };
     let ranked = events.iter().filter(is_compared).sorted_by_cached_key(|event| {
         let has_ended = event.ended_on.is_some();
-        let is_recorded = Teller::of(&event.source) == Teller::Api;
+        let is_recorded = FactSource::of(&event.source) == FactSource::Api;
         Reverse((is_synced(event, imported), has_ended, is_recorded, event.id))
     });
     let (mut kept, mut repeats) = (Vec::<&CareEvent>::new(), HashSet::new());
@@ -180,7 +181,7 @@ pub(crate) fn once_each<R: Ord>(
     events: &[CareEvent],
     rank: impl Fn(&CareEvent) -> R,
 ) -> Vec<&CareEvent> {
-    let ranked = events.iter().sorted_by_cached_key(|it| (rank(it), Teller::of(&it.source)));
+    let ranked = events.iter().sorted_by_cached_key(|it| (rank(it), FactSource::of(&it.source)));
     let mut kept: Vec<&CareEvent> = Vec::new();
     for event in ranked {
         let is_repeated = |first: &&CareEvent| {

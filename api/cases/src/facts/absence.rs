@@ -6,12 +6,12 @@
 
 use chrono::NaiveDate;
 use permanence_core::Facts;
-use permanence_core::care::{Involvement, Teller};
+use permanence_core::care::{FactSource, Involvement};
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
 
 use super::child::{Child, child_of};
-use super::complete::{Current, Source};
+use super::complete::{CurrentSource, Source};
 use super::gaps::LEGAL_STATUS;
 use super::sheet::Sheet;
 use crate::imported::{Absence, IN_CARE};
@@ -48,7 +48,7 @@ impl Absent {
 impl Sheet<'_> {
     /// The absence, if the source of the child's episodes has stopped sending the child by `day`. `facts` are this sheet's.
     pub fn absent(&self, facts: &Facts, day: NaiveDate) -> Option<Absent> {
-        let (Current { source, to }, child) = (self.complete.episodes, self.child);
+        let (CurrentSource { source, to }, child) = (self.complete.episodes, self.child);
         let involvement = Involvement::of(facts, self.as_of);
         // Not every file has the children with short breaks.
         let has_breaks = facts.code(LEGAL_STATUS).is_some_and(|it| it == "short_breaks");
@@ -81,9 +81,9 @@ impl Child {
     /// lately, or the child's records come only from staff and yearly returns.
     pub fn may_be_quiet(&self, day: NaiveDate) -> bool {
         let is_extracted = || {
-            let mut sources = self.events.iter().map(|it| Teller::of(&it.source));
+            let mut sources = self.events.iter().map(|it| FactSource::of(&it.source));
             !self.listed.is_empty()
-                || sources.any(|it| !matches!(it, Teller::Api | Teller::Ssda903))
+                || sources.any(|it| !matches!(it, FactSource::Api | FactSource::Ssda903))
         };
         self.case.closed_on.is_none()
             && self.synced_on().map_or_else(is_extracted, |on| is_quiet(on, day))

@@ -10,8 +10,8 @@ use std::iter::successors;
 use chrono::{DateTime, NaiveDate, Utc};
 use itertools::Itertools as _;
 use permanence_core::care::{
-    Account, CareFacts, CareHistory, CollectionYear, Coverage, EarlierSpan, GROUPS, SourceState,
-    Teller, Timeline, Told, facts as care_facts,
+    Account, CareFacts, CareHistory, CollectionYear, Coverage, EarlierSpan, FactSource, GROUPS,
+    SourceState, SourcedValue, Timeline, facts as care_facts,
 };
 use permanence_core::contract::fact;
 use permanence_core::contract::record::day;
@@ -25,7 +25,7 @@ use permanence_store::ids::CareEventId;
 use serde_json::{Value, json};
 
 use super::corrected;
-use super::stated::Stated;
+use super::stated::PanelOrFormRecord;
 use crate::care_history::history::{EPISODE, PLACED_FOR_ADOPTION, REVIEW, history};
 use crate::care_history::record::CareEvent;
 use crate::care_history::repeats::{is_near, once_each, synced_from};
@@ -33,7 +33,7 @@ use crate::facts::child::Child;
 use crate::imported::Imported;
 
 /// The sources whose records form a history of their own.
-const SEPARATE_SOURCES: [Teller; 3] = [Teller::Ssd, Teller::CscApi, Teller::AnnexA];
+const SEPARATE_SOURCES: [FactSource; 3] = [FactSource::Ssd, FactSource::CscApi, FactSource::AnnexA];
 
 /// The histories and facts of one child, from all sources.
 pub(super) struct Sources {
@@ -50,8 +50,11 @@ pub(super) struct Sources {
 }
 
 impl Child {
-    pub(crate) fn events_from(&self, source: Teller) -> impl Iterator<Item = &CareEvent> + Clone {
-        self.events.iter().filter(move |event| Teller::of(&event.source) == source)
+    pub(crate) fn events_from(
+        &self,
+        source: FactSource,
+    ) -> impl Iterator<Item = &CareEvent> + Clone {
+        self.events.iter().filter(move |event| FactSource::of(&event.source) == source)
     }
 
     /// The history of the statutory return and the API, with the years that a sync covers.
@@ -96,7 +99,7 @@ impl Child {
         let overtaken = self.overtaken(imported);
         let furthest = self.furthest(&self.returned_history(&overtaken, imported)?).0;
         let mut all = once_each(&self.events, |event| {
-            let history = is_separate(event).then(|| Teller::of(&event.source));
+            let history = is_separate(event).then(|| FactSource::of(&event.source));
             let is_overtaken = overtaken.contains(&event);
             (is_overtaken || history != furthest, !is_overtaken, history)
         });
@@ -115,7 +118,7 @@ impl Child {
             self.events.iter().filter(|event| !is_separate(event) && !overtaken.contains(event));
         // Returns say nothing about a child whom they do not contain.
         let coverage = match self.kept_by(imported) {
-            Teller::Ssda903 => Coverage::clone(&self.coverage),
+            FactSource::Ssda903 => Coverage::clone(&self.coverage),
             _ => Coverage::default(),
         };
         let mut history = self.history(events, coverage)?;
@@ -149,12 +152,12 @@ impl Child {
 
     /// The separate source whose episodes are more recent than the history `returned`, if there is one. Also returns
     /// the last day of the data of whichever is most recent.
-    fn furthest(&self, returned: &CareHistory) -> (Option<Teller>, Option<NaiveDate>) {
+    fn furthest(&self, returned: &CareHistory) -> (Option<FactSource>, Option<NaiveDate>) {
         let coverage = &returned.coverage;
         let known_to = coverage.last_run(&coverage.episodes, NaiveDate::MAX).map(|run| run.to);
         let last_start = returned.episodes.last().map(|episode| episode.started_on);
         let apart = self.events.iter().filter(|event| event.kind == EPISODE && is_separate(event));
-        match apart.filter_map(|it| Some((it.known_on()?, Teller::of(&it.source)))).max() {
+        match apart.filter_map(|it| Some((it.known_on()?, FactSource::of(&it.source)))).max() {
             Some((on, by))
                 if last_start
                     .is_none_or(|last| last <= on && known_to.is_some_and(|to| to < on)) =>
@@ -167,10 +170,10 @@ impl Child {
 
     /// The source to which the joint history is attributed: the statutory return if it has the child and no system
     /// syncs the history, otherwise the API.
-    fn kept_by(&self, imported: &Imported) -> Teller {
-        let is_returned = self.events_from(Teller::Ssda903).any(|it| it.withdrawn_on.is_none());
+    fn kept_by(&self, imported: &Imported) -> FactSource {
+        let is_returned = self.events_from(FactSource::Ssda903).any(|it| it.withdrawn_on.is_none());
         let is_synced = synced_from(&self.events, imported).is_some();
-        if is_returned && !is_synced { Teller::Ssda903 } else { Teller::Api }
+        if is_returned && !is_synced { FactSource::Ssda903 } else { FactSource::Api }
     }
 
     fn history<'a>(
@@ -239,7 +242,7 @@ impl Child {
                 // If users have recorded reviews but no episodes, those reviews are added to the history of the SSD
                 // extract.
                 let is_only =
-                    by == Teller::Ssd && returned.get(fact::BECAME_LOOKED_AFTER_ON).is_none();
+                    by == FactSource::Ssd && returned.get(fact::BECAME_LOOKED_AFTER_ON).is_none();
                 let recorded =
                     self.events.iter().filter(|it| is_only && is_other_review(it, events.clone()));
                 let mut history = self.history(events.clone().chain(recorded), coverage)?;
@@ -250,12 +253,12 @@ impl Child {
                     std::mem::swap(&mut history, &mut furthest);
                 }
                 others.push(history);
-                let mut told = Account::of_history(by, &facts, known_on);
+                let mut sourced = Account::of_history(by, &facts, known_on);
                 let drawn_on = last_known_on(events.filter(|event| event.kind == REVIEW));
                 if let Some(drawn_on) = self.complete_to(by, Table::Reviews).or(drawn_on) {
-                    told.iter_mut().for_each(|it| it.knows_reviews_to(drawn_on));
+                    sourced.iter_mut().for_each(|it| it.knows_reviews_to(drawn_on));
                 }
-                accounts.extend(told);
+                accounts.extend(sourced);
             }
             accounts.extend(self.listed_by(by, as_of, timeline));
             states.extend(self.states_listed_by(by, as_of));
@@ -280,35 +283,37 @@ impl Child {
     }
 
     /// The facts from the lists of one source; the later list takes precedence.
-    fn listed_by(&self, by: Teller, as_of: NaiveDate, timeline: &Timeline) -> Option<Account> {
+    fn listed_by(&self, by: FactSource, as_of: NaiveDate, timeline: &Timeline) -> Option<Account> {
         let lists = self.listed.iter().filter(|list| list.source == by);
         let mut facts = BTreeMap::new();
         for list in lists.sorted_by_key(|list| list.known_on) {
             let holds =
                 list.facts.iter().filter(|fact| !fact.is_history() && !is_outdated(fact, timeline));
             for fact in holds.filter(|fact| fact.holds_from.is_none_or(|day| day <= as_of)) {
-                let told = Told {
+                let sourced = SourcedValue {
                     value: fact.value.clone(),
                     known_on: fact.known_on.unwrap_or(list.known_on),
                     may_be_earlier: fact.may_be_earlier,
                 };
-                facts.insert(fact.name.to_string(), told);
+                facts.insert(fact.name.to_string(), sourced);
             }
         }
         // Imports and users decide on the date of birth of the case.
         if let Some(born) = self.case.date_of_birth {
-            facts.retain(|name, told| name != fact::DATE_OF_BIRTH || told.value == json!(born));
+            facts.retain(|name, sourced| {
+                name != fact::DATE_OF_BIRTH || sourced.value == json!(born)
+            });
         }
         (!facts.is_empty()).then_some(Account { by, facts })
     }
 
     /// Time at which a source last added or changed a record about the child.
-    pub fn brought_at(&self, by: Teller) -> DateTime<Utc> {
+    pub fn brought_at(&self, by: FactSource) -> DateTime<Utc> {
         let lists = self.listed.iter().filter(|list| list.source == by);
         let moments = lists.map(|list| list.recorded_at);
         let moments = moments.chain(self.events_from(by).map(|event| event.updated_at));
         let records = self.stated.iter().filter(|record| record.source() == by);
-        let moments = moments.chain(records.map(Stated::recorded_at));
+        let moments = moments.chain(records.map(PanelOrFormRecord::recorded_at));
         moments.max().unwrap_or(self.case.updated_at)
     }
 }
@@ -321,7 +326,7 @@ fn drop_outdated_api_facts(accounts: &mut [Account], started_on: NaiveDate, ende
         imported.filter_map(|it| day(&it.facts.get(fact::BECAME_LOOKED_AFTER_ON)?.value));
     if starts.any(|on| on >= ended_on && on > started_on) {
         let shared = Vocabulary::shared();
-        for own in accounts.iter_mut().filter(|it| it.by == Teller::Api) {
+        for own in accounts.iter_mut().filter(|it| it.by == FactSource::Api) {
             own.facts.retain(|name, _| shared.scope(Scoped::Facts, name) == Some(Scope::Child));
         }
     }
@@ -352,12 +357,14 @@ fn is_other_review<'a>(
     mut extract: impl Iterator<Item = &'a CareEvent>,
 ) -> bool {
     let is_same = |other: &CareEvent| is_near(other, REVIEW, event.started_on, &event.details);
-    event.kind == REVIEW && Teller::of(&event.source) == Teller::Api && !extract.any(is_same)
+    event.kind == REVIEW
+        && FactSource::of(&event.source) == FactSource::Api
+        && !extract.any(is_same)
 }
 
 /// Whether an event belongs to a source whose records form a separate history.
 fn is_separate(event: &CareEvent) -> bool {
-    !matches!(Teller::of(&event.source), Teller::Api | Teller::Ssda903)
+    !matches!(FactSource::of(&event.source), FactSource::Api | FactSource::Ssda903)
 }
 
 /// The date of the latest extract that contained one of these events.

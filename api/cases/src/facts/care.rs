@@ -6,7 +6,7 @@ use chrono::{Months, NaiveDate};
 use itertools::Itertools as _;
 use permanence_core::Facts;
 use permanence_core::care::{
-    CareState, CollectionYear, Doubt, Evidence, Involvement, Teller, Timeline,
+    CareState, CollectionYear, Doubt, Evidence, FactSource, Involvement, Timeline,
 };
 use permanence_core::contract::fact;
 use permanence_core::contract::record::day;
@@ -125,7 +125,7 @@ pub fn records_of_care<'a>(
             _ => return None,
         };
         let on = event.started_on.filter(|_| event.withdrawn_on.is_none())?;
-        (is_recent(on) || !Teller::of(&event.source).is_import()).then_some((on, doubt))
+        (is_recent(on) || !FactSource::of(&event.source).is_import()).then_some((on, doubt))
     });
     let listed = lists.iter().flat_map(|list| &list.facts).filter(|it| it.name == fact::REVIEWS);
     let reviews = listed.filter_map(|it| day(it.value.get(0)?.get("reviewOn")?));
@@ -149,7 +149,7 @@ pub(super) fn dated_doubts(timeline: &Timeline, events: &[CareEvent]) -> Vec<(Na
     let outside = events.clone().filter_map(|event| {
         let (on, kind) = (event.started_on?, event.kind.as_str());
         // A file can have the reviews of an earlier time in care without its episodes.
-        let is_comparable = Teller::of(&event.source) == Teller::Api
+        let is_comparable = FactSource::of(&event.source) == FactSource::Api
             || on > first.started_on
             || event.is_in_return_of(CollectionYear::holding(on));
         // A plan may be dated before an admission, unless it was entered after a plan with a later date.

@@ -16,7 +16,7 @@ use permanence_store::{CaseScope, Conn, StoreError};
 
 use crate::care_history::record::CareEvent;
 use crate::facts::record::{CaseFact, ListedFacts};
-use crate::facts::stated::Stated;
+use crate::facts::stated::PanelOrFormRecord;
 use crate::facts::store_stated::{ChildRecords, child_records};
 use crate::imported::{CaseDetails, Imported, details_of};
 use crate::record::Case;
@@ -43,7 +43,7 @@ pub struct Child {
     /// Facts from imported lists of other sources.
     pub listed: Vec<ListedFacts>,
     /// Forms, and the records of panels and trackers.
-    pub stated: Vec<Stated>,
+    pub stated: Vec<PanelOrFormRecord>,
     /// The periods that the council's imports cover. Outside them a missing record proves nothing.
     pub coverage: Arc<Coverage>,
     /// The day of the council's first import of children.

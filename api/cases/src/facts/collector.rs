@@ -24,7 +24,9 @@ use serde::Deserialize as _;
 use serde_json::{Map, Value};
 
 use super::paper_text::approvals_in_force;
-use super::stated::{BookingWithSitting, Named, Outcome, Stated, SubmittedForm};
+use super::stated::{
+    BookingWithSitting, Outcome, PanelOrFormRecord, RulebookRecord, SubmittedForm,
+};
 use super::store_excerpts::{
     Advice, Booking, Decision, FollowUp, Form, Paper, Report, TrackerEntry,
 };
@@ -35,7 +37,7 @@ const SUBJECT: [&str; 2] = ["hearingAbout", fact::OPTION];
 /// Collects the converted records of several cases. Add bookings before the records that belong to them.
 #[derive(Default)]
 pub(super) struct RecordCollector {
-    all: Vec<(CaseId, Stated)>,
+    all: Vec<(CaseId, PanelOrFormRecord)>,
     bookings: HashMap<BookingId, BookingWithSitting>,
     /// The values of [`SUBJECT`] for each booking.
     subjects: HashMap<BookingId, [Option<Value>; 2]>,
@@ -62,7 +64,8 @@ impl RecordCollector {
                 .with("form", form)
                 .with(FIRST_SAVED_ON, local_day(created_at.utc()));
             self.record(case_id, None, at, record.with_content(content.clone()));
-            self.all.push((case_id, Stated::Form(SubmittedForm { at: at.utc(), content })));
+            self.all
+                .push((case_id, PanelOrFormRecord::Form(SubmittedForm { at: at.utc(), content })));
         }
     }
 
@@ -80,7 +83,7 @@ impl RecordCollector {
                 let record = Record::new(RecordKind::Booking, booked_on).with("status", status);
                 self.record(case_id, Some(id), at, record.with_content(object(booking.facts)));
                 self.placed.insert(id);
-                self.all.push((case_id, Stated::Booking(heard)));
+                self.all.push((case_id, PanelOrFormRecord::Booking(heard)));
             }
         }
         Ok(())
@@ -106,7 +109,10 @@ impl RecordCollector {
             if outside_panel
                 && let Some(it) = UrgentDecision::new(decision.id, case_id, brief.clone(), &details)
             {
-                self.all.push((case_id, Stated::Urgent(Box::new(it), decision.updated_at.utc())));
+                self.all.push((
+                    case_id,
+                    PanelOrFormRecord::Urgent(Box::new(it), decision.updated_at.utc()),
+                ));
             }
             let is_ratified = details
                 .ratification
@@ -151,7 +157,7 @@ impl RecordCollector {
                     panel,
                     at: decision.updated_at.utc(),
                 };
-                self.all.push((case_id, Stated::Decision(outcome)));
+                self.all.push((case_id, PanelOrFormRecord::Decision(outcome)));
             }
         }
         Ok(())
@@ -249,9 +255,9 @@ impl RecordCollector {
     }
 
     /// Returns all records, after adding to each decision the due date of its next open task.
-    pub(super) fn with_open_tasks(mut self) -> Vec<(CaseId, Stated)> {
+    pub(super) fn with_open_tasks(mut self) -> Vec<(CaseId, PanelOrFormRecord)> {
         for (_, stated) in &mut self.all {
-            if let Stated::Record(named) = stated
+            if let PanelOrFormRecord::Record(named) = stated
                 && named.record.kind == RecordKind::Decision
                 && let Some(due_on) = named.booking_id.and_then(|id| self.tasks_due.get(&id))
             {
@@ -275,7 +281,10 @@ impl RecordCollector {
                 .with("panel", &booking.panel)
                 .with("panel_date", booking.held_on);
         }
-        self.all.push((case, Stated::Record(Named { booking_id, record, at: at.utc() })));
+        self.all.push((
+            case,
+            PanelOrFormRecord::Record(RulebookRecord { booking_id, record, at: at.utc() }),
+        ));
     }
 }
 

@@ -10,7 +10,7 @@
 use std::collections::BTreeMap;
 
 use chrono::{DateTime, NaiveDate, Utc};
-use permanence_core::care::{Account, Settled, Teller};
+use permanence_core::care::{Account, ChosenFact, FactSource};
 use permanence_core::contract::fact;
 use permanence_core::contract::record::day;
 use permanence_service::fact_sheet::local_day;
@@ -35,7 +35,7 @@ pub enum Source {
 
 /// The current source of a kind of record.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct Current {
+pub struct CurrentSource {
     pub source: Source,
     /// The last day that the source covers; `None` if it is always up to date.
     pub to: Option<NaiveDate>,
@@ -44,9 +44,9 @@ pub struct Current {
 /// The current source of a child's episodes, reviews and plans. A field is `None` if no source has all such records.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
 pub struct Completeness {
-    pub episodes: Current,
-    pub reviews: Option<Current>,
-    pub plans: Option<Current>,
+    pub episodes: CurrentSource,
+    pub reviews: Option<CurrentSource>,
+    pub plans: Option<CurrentSource>,
     /// Whether the episodes come from a feed that the council has not ended.
     pub is_fed: bool,
     /// The last day of the files or the sync from which staff have taken over.
@@ -55,7 +55,7 @@ pub struct Completeness {
     pub(super) has_delivered_reviews: bool,
 }
 
-impl Current {
+impl CurrentSource {
     const STAFF: Self = Self { source: Source::Staff, to: None };
 
     const fn files(to: NaiveDate) -> Self {
@@ -70,9 +70,9 @@ impl Completeness {
     }
 
     const fn of_staff(delivered_to: Option<NaiveDate>, has_delivered_reviews: bool) -> Self {
-        let staff = Some(Current::STAFF);
+        let staff = Some(CurrentSource::STAFF);
         Self {
-            episodes: Current::STAFF,
+            episodes: CurrentSource::STAFF,
             reviews: staff,
             plans: staff,
             is_fed: false,
@@ -87,12 +87,12 @@ impl Child {
     pub(super) fn completeness(
         &self,
         sources: &Sources,
-        settled: &BTreeMap<String, Settled>,
+        settled: &BTreeMap<String, ChosenFact>,
         as_of: NaiveDate,
     ) -> Completeness {
         let listed = settled.get(fact::HAS_PERMANENCE_PLAN);
-        let listed = listed.filter(|it| it.by == Teller::AnnexA || is_listed_without_plan(it));
-        let listed_plans = listed.map(|it| Current::files(it.told.known_on));
+        let listed = listed.filter(|it| it.by == FactSource::AnnexA || is_listed_without_plan(it));
+        let listed_plans = listed.map(|it| CurrentSource::files(it.sourced.known_on));
         if sources.is_synced {
             return self.completeness_of_sync(&sources.accounts, listed_plans, as_of);
         }
@@ -102,13 +102,13 @@ impl Child {
         else {
             return Completeness::of_staff(None, true);
         };
-        let to = day(&import.told.value);
-        let reviews_to = settled.get(REVIEWS_KNOWN_TO).and_then(|it| day(&it.told.value));
-        let extracted = self.events_from(Teller::Ssd).filter(|it| it.kind == EPISODE);
+        let to = day(&import.sourced.value);
+        let reviews_to = settled.get(REVIEWS_KNOWN_TO).and_then(|it| day(&it.sourced.value));
+        let extracted = self.events_from(FactSource::Ssd).filter(|it| it.kind == EPISODE);
         let ssd_to = extracted.filter_map(CareEvent::known_on).max();
         // A list of Annex A that is a little newer has not replaced the extracts.
-        let is_of_ssd =
-            ssd_to.is_some_and(|on| import.by == Teller::Ssd || on.checked_add_days(AS_NEW) >= to);
+        let is_of_ssd = ssd_to
+            .is_some_and(|on| import.by == FactSource::Ssd || on.checked_add_days(AS_NEW) >= to);
         let is_fed = is_of_ssd && !self.has_feed_ended(ssd_to);
         // Use `created_at`, because a correction or a merge also changes the `updated_at` of an imported event.
         let lists = self.listed.iter().filter(|it| it.source == import.by).map(|it| it.recorded_at);
@@ -116,13 +116,13 @@ impl Child {
         // A child who had disappeared from the feed may have left care, so staff become the source only by entering a
         // record.
         if (is_of_ssd && self.has_feed_ended(to) && self.absence().is_none())
-            || (!is_fed && is_taken_over(self.events_from(Teller::Api), to, brought_at, as_of))
+            || (!is_fed && is_taken_over(self.events_from(FactSource::Api), to, brought_at, as_of))
         {
             return Completeness::of_staff(to, reviews_to >= to);
         }
         Completeness {
-            episodes: Current { source: Source::Files, to },
-            reviews: reviews_to.map(Current::files),
+            episodes: CurrentSource { source: Source::Files, to },
+            reviews: reviews_to.map(CurrentSource::files),
             plans: listed_plans,
             is_fed,
             ..Completeness::of_staff(None, true)
@@ -139,7 +139,7 @@ impl Child {
     fn completeness_of_sync(
         &self,
         accounts: &[Account],
-        listed_plans: Option<Current>,
+        listed_plans: Option<CurrentSource>,
         as_of: NaiveDate,
     ) -> Completeness {
         let imported = self.imported();
@@ -150,7 +150,7 @@ impl Child {
             last.filter(|_| imported.running_syncs().any(|(_, sent)| !sent.unread.is_empty()))
         };
         let to = self.synced_on().or_else(in_doubt_since).map(|on| on.min(as_of));
-        let entered = self.events_from(Teller::Api).filter(|it| it.source_key.is_none());
+        let entered = self.events_from(FactSource::Api).filter(|it| it.source_key.is_none());
         let days = self.synced_on().zip(self.coverage.feed_ends_on);
         let was_dropped = days.is_some_and(|(last, end)| is_quiet(last, end));
         if self.has_feed_ended(self.synced_on())
@@ -158,14 +158,14 @@ impl Child {
         {
             return Completeness::of_staff(to, imported.is_complete(REVIEW));
         }
-        let sync = Current { source: Source::Sync, to };
+        let sync = CurrentSource { source: Source::Sync, to };
         let declared = |kind: &str| imported.is_complete(kind).then_some(sync);
         let other_reviews = || {
             let imports = accounts.iter().filter(|it| it.by.is_import());
             let to = imports.filter_map(|it| day(&it.facts.get(REVIEWS_KNOWN_TO)?.value)).max();
             let mut reviews = entered.clone().filter(|it| it.kind == REVIEW);
             let is_entered = reviews.any(|it| it.started_on > to);
-            if is_entered { Some(Current::STAFF) } else { to.map(Current::files) }
+            if is_entered { Some(CurrentSource::STAFF) } else { to.map(CurrentSource::files) }
         };
         Completeness {
             episodes: sync,
@@ -178,19 +178,20 @@ impl Child {
 
     /// The day on which a user or a system first stored a care event.
     pub(super) fn first_stored_on(&self) -> Option<NaiveDate> {
-        self.events_from(Teller::Api).map(|it| local_day(it.created_at)).min()
+        self.events_from(FactSource::Api).map(|it| local_day(it.created_at)).min()
     }
 
     /// The days of the reviews that were not imported.
     pub(super) fn own_reviews(&self) -> impl Iterator<Item = NaiveDate> + Clone {
         let own = self.events.iter().filter(|it| it.kind == REVIEW && it.withdrawn_on.is_none());
-        own.filter(|it| Teller::of(&it.source) == Teller::Api).filter_map(|it| it.started_on)
+        own.filter(|it| FactSource::of(&it.source) == FactSource::Api)
+            .filter_map(|it| it.started_on)
     }
 }
 
 /// Whether `answer`, a value of `has_permanence_plan`, is a "no" from Annex A list 8 or an SSD extract.
-pub(super) fn is_listed_without_plan(answer: &Settled) -> bool {
-    [Teller::AnnexA, Teller::Ssd].contains(&answer.by) && answer.told.value == false
+pub(super) fn is_listed_without_plan(answer: &ChosenFact) -> bool {
+    [FactSource::AnnexA, FactSource::Ssd].contains(&answer.by) && answer.sourced.value == false
 }
 
 /// Whether staff have taken over from an import: one of `events` is an episode or review dated after the import's last

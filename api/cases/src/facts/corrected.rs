@@ -2,7 +2,7 @@
 //! same case system, so they usually share its mistakes.
 
 use chrono::NaiveDate;
-use permanence_core::care::{Account, GROUPS, Teller};
+use permanence_core::care::{Account, FactSource, GROUPS};
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
 use serde_json::Value;
@@ -11,7 +11,7 @@ use serde_json::Value;
 /// as it was before the correction.
 pub(super) fn overrule(accounts: &mut [Account], wrong: &Account) {
     let Some(right) = accounts.iter().find(|it| it.by == wrong.by).cloned() else { return };
-    let is_other = |it: &&mut Account| it.by != wrong.by && it.by != Teller::Api;
+    let is_other = |it: &&mut Account| it.by != wrong.by && it.by != FactSource::Api;
     for other in accounts.iter_mut().filter(is_other) {
         let is_mistaken = |name: &&str| {
             let given = value(wrong, name);
@@ -33,12 +33,12 @@ pub(super) fn overrule(accounts: &mut [Account], wrong: &Account) {
 }
 
 fn value<'a>(account: &'a Account, name: &str) -> Option<&'a Value> {
-    account.facts.get(name).map(|told| &told.value)
+    account.facts.get(name).map(|sourced| &sourced.value)
 }
 
 /// Whether one of these facts has a date that the corrected source could not know yet.
 fn has_news(other: &Account, corrected: &Account, names: &[&str]) -> bool {
-    let known_to = corrected.facts.values().map(|told| told.known_on).max();
+    let known_to = corrected.facts.values().map(|sourced| sourced.known_on).max();
     let day = |name: &&str| value(other, name)?.as_str()?.parse::<NaiveDate>().ok();
     names.iter().any(|name| day(name) > known_to)
 }

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use chrono::{Days, NaiveDate};
-use permanence_core::care::{CollectionYear, Coverage, Delivery, Teller};
+use permanence_core::care::{CollectionYear, Coverage, Delivery, FactSource};
 use permanence_returns::format::Table;
 use permanence_returns::{reconcile, ssd_complete_from};
 use serde_json::json;
@@ -82,13 +82,13 @@ impl Child {
     /// The last day of the SSD extracts that were declared complete for this child.
     pub fn complete_ssd_to(&self) -> Option<NaiveDate> {
         [Table::Reviews, Table::PlacedForAdoption]
-            .map(|it| self.complete_to(Teller::Ssd, it))
+            .map(|it| self.complete_to(FactSource::Ssd, it))
             .into_iter()
             .max()?
     }
 
     /// The last day up to which an extract has all of the child's records of a kind, which is named by its table in the return.
-    pub(crate) fn complete_to(&self, source: Teller, kind: Table) -> Option<NaiveDate> {
+    pub(crate) fn complete_to(&self, source: FactSource, kind: Table) -> Option<NaiveDate> {
         Some(self.coverage.tables.get(kind.in_source(source)?.name())?.to)
     }
 
@@ -98,7 +98,7 @@ impl Child {
     /// The years run up to `as_of`, because the facts of an extract carry their own last day.
     pub(crate) fn coverage_of(
         &self,
-        source: Teller,
+        source: FactSource,
         known_on: NaiveDate,
         as_of: NaiveDate,
     ) -> Coverage {
@@ -132,7 +132,8 @@ impl Child {
 
 /// The table of an extract from which an event was imported.
 fn table_of(event: &CareEvent) -> Option<Table> {
-    let source = Some(Teller::of(&event.source)).filter(|source| *source != Teller::Ssda903)?;
+    let source =
+        Some(FactSource::of(&event.source)).filter(|source| *source != FactSource::Ssda903)?;
     let table = match event.kind.as_str() {
         kind::EPISODE => Table::Episodes,
         kind::REVIEW => Table::Reviews,

@@ -37,7 +37,7 @@ impl Sheet<'_> {
         let present = self.timeline.in_care().and_then(|time| time.episodes.last());
         let is_unknown = |name: &str, is_in_episode: bool| {
             // Another source may supply the value, but only from data that is not older than the episode.
-            let known_on = self.settled.get(name).map(|it| it.told.known_on);
+            let known_on = self.settled.get(name).map(|it| it.sourced.known_on);
             let is_earlier = !is_in_episode && known_on < present.map(|it| it.started_on);
             self.value(name).is_none_or(Value::is_null)
                 || (is_earlier && self.user_facts_in_force().all(|it| it.name != name))
@@ -58,7 +58,7 @@ impl Sheet<'_> {
         }
         let newest = |name: &str| {
             let given = self.accounts.iter().filter_map(|account| account.facts.get(name));
-            given.map(|told| told.known_on).max()
+            given.map(|sourced| sourced.known_on).max()
         };
         let has_day = |name: &str| self.value(name).and_then(day).is_some();
         let care = [fact::LOOKED_AFTER, LEGAL_STATUS, fact::PLACEMENT_TYPE].map(newest);

@@ -5,7 +5,7 @@
 
 use chrono::NaiveDate;
 use permanence_core::CouncilCode;
-use permanence_core::care::{ADULT_AGE, Teller};
+use permanence_core::care::{ADULT_AGE, FactSource};
 use permanence_core::code::camel;
 use permanence_core::contract::code::is_request_about_carers;
 use permanence_core::contract::fact;
@@ -68,7 +68,8 @@ pub fn began_as_minor(case: &Case) -> bool {
 #[must_use]
 pub fn is_of_care(event: &CareEvent) -> bool {
     event.withdrawn_on.is_none()
-        && (event.kind == CareEventKind::Episode.as_str() || Teller::of(&event.source).is_import())
+        && (event.kind == CareEventKind::Episode.as_str()
+            || FactSource::of(&event.source).is_import())
 }
 
 /// Whether a case says that it is a child's, or its records show one.

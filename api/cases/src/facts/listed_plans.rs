@@ -5,7 +5,9 @@
 //! staff have set the fact `option_chosen_on`.
 
 use chrono::{Days, Months, NaiveDate};
-use permanence_core::care::{EarlierSpan, PlanEntry, PlanSource, Teller, Timeline, is_same_plan};
+use permanence_core::care::{
+    EarlierSpan, FactSource, PlanEntry, PlanSource, Timeline, is_same_plan,
+};
 use permanence_core::contract::fact;
 use permanence_core::contract::record::{Record, RecordKind, day};
 use permanence_returns::SsdPlan;
@@ -71,7 +73,7 @@ impl Child {
             }
         };
         let (_, option) = self.listed.iter().filter_map(of_list).max()?;
-        Some(PlanEntry::new(PlanSource::Record, Teller::Api, on, option.as_deref()))
+        Some(PlanEntry::new(PlanSource::Record, FactSource::Api, on, option.as_deref()))
     }
 
     /// Whether the files show a new plan without a date since staff set `option_chosen_on`.
@@ -123,7 +125,7 @@ impl Child {
                 .and_then(|it| it.started_on)
                 .map_or(plan.started_on, |on| on.min(plan.started_on));
             all.push(ExtractPlan {
-                entry: PlanEntry::new(source, Teller::Ssd, on, plan.option.as_deref()),
+                entry: PlanEntry::new(source, FactSource::Ssd, on, plan.option.as_deref()),
                 same_event,
             });
         }

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use chrono::NaiveDate;
 use itertools::Itertools as _;
 use permanence_core::Code;
-use permanence_core::care::{Account, GROUPS, Teller, Told};
+use permanence_core::care::{Account, FactSource, GROUPS, SourcedValue};
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
 use permanence_core::contract::record::{RecordKind, day};
@@ -19,7 +19,7 @@ use permanence_service::codes::postpones_in;
 use serde_json::{Map, Value, json};
 
 use super::sheet::Sheet;
-use super::stated::Named;
+use super::stated::RulebookRecord;
 use crate::care_history::kinds::CareEventKind;
 use crate::care_history::record::CareEvent;
 use crate::care_history::values::MATCHED_ON;
@@ -28,7 +28,7 @@ const MATCH: &str = "permanent_fostering_match";
 const MATCH_APPROVED_ON: &str = "match_approved_on";
 
 pub(super) fn events(sheet: &Sheet<'_>) -> Account {
-    let mut facts = AccountBuilder::new(sheet, Teller::Api);
+    let mut facts = AccountBuilder::new(sheet, FactSource::Api);
     let began = sheet.value(fact::BECAME_LOOKED_AFTER_ON).and_then(day);
     let mut meetings = sheet.events(CareEventKind::PlanningMeeting);
     meetings.retain(|(on, _)| Some(*on) >= began);
@@ -74,9 +74,9 @@ fn matched_on(sheet: &Sheet<'_>) -> Option<NaiveDate> {
 /// The facts from submitted forms. A date applies from that date on, any other value from the day on which the form
 /// was completed.
 pub(super) fn forms(sheet: &Sheet<'_>) -> Account {
-    let mut facts = AccountBuilder::new(sheet, Teller::Form);
+    let mut facts = AccountBuilder::new(sheet, FactSource::Form);
     let forms = sheet.child.records_of(RecordKind::Form).sorted_by_key(|form| form.at);
-    for Named { record: form, .. } in forms {
+    for RulebookRecord { record: form, .. } in forms {
         for (wire, value) in
             form.members.iter().filter(|(it, value)| *it != "form" && !value.is_null())
         {
@@ -97,7 +97,7 @@ pub(super) fn forms(sheet: &Sheet<'_>) -> Account {
 /// The facts from panels: hearings and outcomes so far, the approval or refusal of a match, and the date of the next
 /// booked sitting.
 pub(super) fn panel(sheet: &Sheet<'_>) -> Account {
-    let mut facts = AccountBuilder::new(sheet, Teller::Panel);
+    let mut facts = AccountBuilder::new(sheet, FactSource::Panel);
     let mut heard = Vec::new();
     for named in sheet.child.records_of(RecordKind::Decision) {
         let record = &named.record;
@@ -128,7 +128,9 @@ pub(super) fn panel(sheet: &Sheet<'_>) -> Account {
     facts.list(fact::PANEL_DECISIONS, sheet.decisions());
     let booked =
         sheet.child.records_of(RecordKind::Booking).filter(|it| it.record.date <= sheet.as_of);
-    if let Some(next) = booked.filter_map(Named::held_on).filter(|on| *on >= sheet.as_of).min() {
+    if let Some(next) =
+        booked.filter_map(RulebookRecord::held_on).filter(|on| *on >= sheet.as_of).min()
+    {
         facts.insert(fact::PANEL_DATE, json!(next), sheet.as_of);
     }
     if sheet.is_carer() {
@@ -137,7 +139,7 @@ pub(super) fn panel(sheet: &Sheet<'_>) -> Account {
     facts.account
 }
 
-fn request_of(named: &Named) -> Map<String, Value> {
+fn request_of(named: &RulebookRecord) -> Map<String, Value> {
     let name = camel(fact::REQUEST_TYPE);
     Map::from_iter(named.record.members.get(&name).map(|asked| (name, asked.clone())))
 }
@@ -145,7 +147,7 @@ fn request_of(named: &Named) -> Map<String, Value> {
 impl<'a> Sheet<'a> {
     /// The entries of `panel_decisions` with their days, also those of earlier times in care.
     pub fn decisions(&self) -> Vec<(NaiveDate, Value)> {
-        let entry = |named: &Named| {
+        let entry = |named: &RulebookRecord| {
             let mut entry = request_of(named);
             entry.insert(camel(fact::OUTCOME), json!(named.record.text(fact::OUTCOME)));
             entry.insert(camel(fact::DECIDED_ON), json!(named.record.date));
@@ -188,13 +190,14 @@ struct AccountBuilder<'a> {
 }
 
 impl<'a> AccountBuilder<'a> {
-    const fn new(sheet: &'a Sheet<'a>, by: Teller) -> Self {
+    const fn new(sheet: &'a Sheet<'a>, by: FactSource) -> Self {
         Self { sheet, account: Account { by, facts: BTreeMap::new() } }
     }
 
     fn insert(&mut self, name: &str, value: Value, known_on: NaiveDate) {
-        let told = Told { value, known_on: known_on.min(self.sheet.as_of), may_be_earlier: false };
-        self.account.facts.insert(name.to_owned(), told);
+        let sourced =
+            SourcedValue { value, known_on: known_on.min(self.sheet.as_of), may_be_earlier: false };
+        self.account.facts.insert(name.to_owned(), sourced);
     }
 
     fn set(&mut self, name: &str, value: Value, on: NaiveDate) {

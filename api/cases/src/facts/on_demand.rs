@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 
 use chrono::NaiveDate;
 use permanence_core::care::{
-    Account, CareHistory, EndReason, LegalStatus, PlacementGroup, Placements, SpanChange, Stay,
-    Teller, Told,
+    Account, CareHistory, EndReason, FactSource, LegalStatus, PlacementGroup, Placements,
+    SourcedValue, SpanChange, Stay,
 };
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
@@ -27,7 +27,7 @@ struct OnDemandFacts<'a> {
 /// The source to which a fact is attributed, and the last day of that source's data.
 #[derive(Clone, Copy)]
 struct FactOrigin {
-    by: Teller,
+    by: FactSource,
     known_on: NaiveDate,
 }
 
@@ -48,11 +48,11 @@ impl Sheet<'_> {
         derived.permanence(last.map(|(_, event)| *event));
         let days: Vec<NaiveDate> = meetings.iter().map(|(on, _)| *on).collect();
         match days.is_empty() {
-            true => derived.set_default(fact::PLANNING_MEETINGS, json!([]), Teller::Api),
+            true => derived.set_default(fact::PLANNING_MEETINGS, json!([]), FactSource::Api),
             false => derived.set(
                 fact::PLANNING_MEETINGS,
                 json!(days),
-                FactOrigin { by: Teller::Api, known_on: self.as_of },
+                FactOrigin { by: FactSource::Api, known_on: self.as_of },
             ),
         }
         derived.first_review();
@@ -67,13 +67,13 @@ impl Sheet<'_> {
 impl<'a> OnDemandFacts<'a> {
     fn set(&mut self, name: &str, value: Value, FactOrigin { by, known_on }: FactOrigin) {
         if self.sheet.dictionary.wants(name) {
-            let told = Told { value, known_on, may_be_earlier: false };
-            self.accounts.push(Account { by, facts: BTreeMap::from([(name.to_owned(), told)]) });
+            let sourced = SourcedValue { value, known_on, may_be_earlier: false };
+            self.accounts.push(Account { by, facts: BTreeMap::from([(name.to_owned(), sourced)]) });
         }
     }
 
     /// Sets the default for a child without a record. Any source overrides it.
-    fn set_default(&mut self, name: &str, value: Value, by: Teller) {
+    fn set_default(&mut self, name: &str, value: Value, by: FactSource) {
         if !self.sheet.settled.contains_key(name) {
             self.set(name, value, FactOrigin { by, known_on: self.sheet.as_of });
         }
@@ -88,7 +88,7 @@ impl<'a> OnDemandFacts<'a> {
     }
 
     fn exact_day(&self, name: &str) -> Option<NaiveDate> {
-        let is_bound = self.sheet.settled.get(name).is_some_and(|it| it.told.may_be_earlier);
+        let is_bound = self.sheet.settled.get(name).is_some_and(|it| it.sourced.may_be_earlier);
         self.day(name)
             .filter(|_| !is_bound || self.sheet.user_facts_in_force().any(|it| it.name == name))
     }
@@ -97,8 +97,8 @@ impl<'a> OnDemandFacts<'a> {
     fn source(&self, name: &str) -> FactOrigin {
         let fact =
             self.sheet.settled.get(name).or_else(|| self.sheet.settled.get(fact::LOOKED_AFTER));
-        fact.map_or(FactOrigin { by: Teller::Api, known_on: self.sheet.as_of }, |settled| {
-            FactOrigin { by: settled.by, known_on: settled.told.known_on }
+        fact.map_or(FactOrigin { by: FactSource::Api, known_on: self.sheet.as_of }, |settled| {
+            FactOrigin { by: settled.by, known_on: settled.sourced.known_on }
         })
     }
 
@@ -159,7 +159,11 @@ impl<'a> OnDemandFacts<'a> {
             && latest.is_some_and(|time| time.end == Some(EndReason::HomePlanned));
         let outcome = last_meeting.and_then(|event| event.details.get(fact::OUTCOME));
         if outcome.is_some_and(|outcome| outcome == name) {
-            self.set(name, json!(true), FactOrigin { by: Teller::Api, known_on: self.sheet.as_of });
+            self.set(
+                name,
+                json!(true),
+                FactOrigin { by: FactSource::Api, known_on: self.sheet.as_of },
+            );
         } else if is_home || PermanenceOption::order_facts().iter().any(is_ordered) {
             self.set(name, json!(true), self.source(fact::LOOKED_AFTER));
         } else if self.value(fact::MATCHED) == Some(&Value::Bool(true)) {
@@ -212,8 +216,8 @@ impl<'a> OnDemandFacts<'a> {
         let of_order = order.and_then(|(_, order)| Some((self.exact_day(order)?, false)));
         if let Some((on, may_be_earlier)) = of_order.or(of_episodes) {
             let FactOrigin { by, known_on } = self.source(fact::LEGAL_STATUS);
-            let told = Told { value: json!(on), known_on, may_be_earlier };
-            self.accounts.push(Account { by, facts: BTreeMap::from([(name.to_owned(), told)]) });
+            let sourced = SourcedValue { value: json!(on), known_on, may_be_earlier };
+            self.accounts.push(Account { by, facts: BTreeMap::from([(name.to_owned(), sourced)]) });
         }
     }
 
@@ -223,7 +227,7 @@ impl<'a> OnDemandFacts<'a> {
             self.set(
                 fact::MATCH_ENDED_ON,
                 json!(lost_on),
-                FactOrigin { by: Teller::Api, known_on: self.sheet.as_of },
+                FactOrigin { by: FactSource::Api, known_on: self.sheet.as_of },
             );
         }
         let time = self.sheet.timeline.in_care();
@@ -243,14 +247,14 @@ impl<'a> OnDemandFacts<'a> {
             self.set(
                 fact::SPAN_CHANGES,
                 changes,
-                FactOrigin { by: Teller::Api, known_on: self.sheet.as_of },
+                FactOrigin { by: FactSource::Api, known_on: self.sheet.as_of },
             );
         }
     }
 
     fn panel(&mut self) {
         let (dictionary, as_of) = (self.sheet.dictionary, self.sheet.as_of);
-        self.set_default(fact::PANEL_DECISIONS, json!([]), Teller::Panel);
+        self.set_default(fact::PANEL_DECISIONS, json!([]), FactSource::Panel);
         let recommended =
             (self.sheet.child.records_of(RecordKind::Recommendation).map(|it| &it.record))
                 .filter(|it| {
@@ -262,9 +266,9 @@ impl<'a> OnDemandFacts<'a> {
             Some(on) => self.set(
                 fact::RECOMMENDED_ON,
                 json!(on),
-                FactOrigin { by: Teller::Panel, known_on: on },
+                FactOrigin { by: FactSource::Panel, known_on: on },
             ),
-            None => self.set_default(fact::RECOMMENDED_ON, Value::Null, Teller::Panel),
+            None => self.set_default(fact::RECOMMENDED_ON, Value::Null, FactSource::Panel),
         }
     }
 }

@@ -2,7 +2,7 @@
 //! months.
 
 use chrono::NaiveDate;
-use permanence_core::care::{CareState, Coverage, Teller, Timeline};
+use permanence_core::care::{CareState, Coverage, FactSource, Timeline};
 use permanence_core::contract::fact;
 use permanence_core::facts::Dictionary;
 use permanence_returns::format::Table;
@@ -15,7 +15,7 @@ use super::sheet::Sheet;
 
 /// What a count over past months needs to know about a child.
 #[derive(Debug, Clone)]
-pub struct Past {
+pub struct PastCare {
     pub timeline: Timeline,
     pub complete: Completeness,
     /// The day on which the child left care, if the timeline does not show it.
@@ -37,7 +37,7 @@ impl Child {
         &self,
         dictionary: &Dictionary,
         today: NaiveDate,
-    ) -> Result<Option<Past>, ServiceError> {
+    ) -> Result<Option<PastCare>, ServiceError> {
         let mut sheet = Sheet::of_sources(self, dictionary, today)?;
         let (mut left_on, mut match_refused_on) = (None, None);
         // The facts cost far more than the timeline, and are needed only for a child who seems to be in care.
@@ -52,8 +52,8 @@ impl Child {
             };
         }
         let Sheet { timeline, complete, history, .. } = sheet;
-        let extract_from = self.complete_to(Teller::Ssd, Table::Reviews).map(ssd_complete_from);
-        let past = Past {
+        let extract_from = self.complete_to(FactSource::Ssd, Table::Reviews).map(ssd_complete_from);
+        let past = PastCare {
             timeline,
             complete,
             left_on,
@@ -65,7 +65,7 @@ impl Child {
     }
 }
 
-impl Past {
+impl PastCare {
     /// Whether no review between these days can be missing.
     #[must_use]
     pub fn has_all_reviews(&self, from: NaiveDate, to: NaiveDate) -> bool {

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use chrono::{DateTime, NaiveDate, Utc};
-use permanence_core::care::{Account, EarlierSpan, PlanEntry, PlanSource, Settled, Teller};
+use permanence_core::care::{Account, ChosenFact, EarlierSpan, FactSource, PlanEntry, PlanSource};
 use permanence_core::contract::fact;
 use permanence_core::contract::record::{Record, RecordKind, day};
 use permanence_core::facts::Dictionary;
@@ -32,7 +32,7 @@ impl Child {
                 EarlierSpan::Plan { started_on, ended_on, option } => {
                     let mut entry = PlanEntry::new(
                         PlanSource::Undated,
-                        Teller::AnnexA,
+                        FactSource::AnnexA,
                         started_on,
                         Some(&option),
                     );
@@ -95,7 +95,8 @@ fn of_event(event: &CareEvent) -> Option<PlanEntry> {
         }
         _ => return None,
     };
-    let mut entry = PlanEntry::new(source, Teller::of(&event.source), event.started_on?, option);
+    let mut entry =
+        PlanEntry::new(source, FactSource::of(&event.source), event.started_on?, option);
     (entry.ended_on, entry.details) = (event.ended_on, event.details.clone());
     Some(entry)
 }
@@ -120,7 +121,7 @@ fn of_record(record: &Record, dictionary: &Dictionary, as_of: NaiveDate) -> Opti
     };
     let (chosen_on, option) = given(fact::OPTION).filter(|(_, it)| it.is_string()).unzip();
     let on = given(fact::PERMANENCE_PLAN_ON).and_then(|(_, on)| day(&on)).or(chosen_on)?;
-    let by = if is_form { Teller::Form } else { Teller::Panel };
+    let by = if is_form { FactSource::Form } else { FactSource::Panel };
     Some(PlanEntry::new(PlanSource::Record, by, on, option.as_ref().and_then(Value::as_str)))
 }
 
@@ -130,21 +131,21 @@ fn of_case_fact(said: &CaseFact) -> Option<PlanEntry> {
         fact::PERMANENCE_PLAN_ON => (PlanSource::Record, day(&said.value)?, None),
         _ => return None,
     };
-    Some(PlanEntry::new(source, Teller::Api, on, option))
+    Some(PlanEntry::new(source, FactSource::Api, on, option))
 }
 
 impl Sheet<'_> {
     /// The facts about the plan that follow from the timeline and that no import reports itself, each with its source.
     pub(super) fn plan_accounts(&self) -> Vec<Account> {
-        let is_shown = |(name, given): &(String, Settled)| match name.as_str() {
+        let is_shown = |(name, given): &(String, ChosenFact)| match name.as_str() {
             fact::HAS_PERMANENCE_PLAN => false,
             name if fact::OF_TIMELINE.contains(&name) => self.dictionary.wants(name),
-            fact::PERMANENCE_PLAN_UPDATED_ON if given.by == Teller::Ssd => true,
-            name => !given.by.is_import() && !self.is_set_by_user(name, &given.told.value),
+            fact::PERMANENCE_PLAN_UPDATED_ON if given.by == FactSource::Ssd => true,
+            name => !given.by.is_import() && !self.is_set_by_user(name, &given.sourced.value),
         };
         let facts = self.plan_facts().into_iter().filter(is_shown);
         facts
-            .map(|(name, it)| Account { by: it.by, facts: BTreeMap::from([(name, it.told)]) })
+            .map(|(name, it)| Account { by: it.by, facts: BTreeMap::from([(name, it.sourced)]) })
             .collect()
     }
 
@@ -171,28 +172,28 @@ impl Sheet<'_> {
         match facts.remove(name) {
             // The stored row has the latest plan, which may have begun after the day of the question.
             _ if !has_own && has_extract_date && !self.settled.contains_key(name) => {
-                self.conclude_from(Teller::Ssd, name, json!(true))
+                self.conclude_from(FactSource::Ssd, name, json!(true))
             }
             _ if !has_own => {}
             None if self.timeline.plan().is_none() => self.conclude(name, json!(false)),
             Some(_) if is_shared || !self.settled.contains_key(fact::PERMANENCE_PLAN_ON) => {
                 self.conclude(name, json!(true));
             }
-            Some(_) => self.settled.retain(|own, it| own != name || it.told.value == true),
+            Some(_) => self.settled.retain(|own, it| own != name || it.sourced.value == true),
             None => {}
         }
     }
 
     /// The timeline's facts about the plan. A plan without a single option gives `plan_is_order_for_carers` in place
     /// of an option, as it does in an imported list.
-    fn plan_facts(&self) -> BTreeMap<String, Settled> {
+    fn plan_facts(&self) -> BTreeMap<String, ChosenFact> {
         let mut facts = self.timeline.plan_facts();
-        let option = facts.get(fact::OPTION).and_then(|it| it.told.value.as_str());
+        let option = facts.get(fact::OPTION).and_then(|it| it.sourced.value.as_str());
         if let Some(reading) =
             option.and_then(|it| without_option(it, self.dictionary.vocabulary()))
             && let Some(mut given) = facts.remove(fact::OPTION)
         {
-            given.told.value = json!(reading == PlanReading::OrderForCarers);
+            given.sourced.value = json!(reading == PlanReading::OrderForCarers);
             facts.insert(IS_ORDER_FOR_CARERS.to_owned(), given);
         }
         facts

@@ -2,7 +2,7 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::FactName;
-use permanence_core::care::Teller;
+use permanence_core::care::FactSource;
 use permanence_returns::SourceFact;
 use permanence_store::ids::CaseId;
 use serde::{Deserialize, Serialize};
@@ -35,7 +35,7 @@ pub struct CaseFact {
 #[serde(rename_all = "camelCase")]
 pub struct ListedFacts {
     pub case_id: CaseId,
-    pub source: Teller,
+    pub source: FactSource,
     pub list: String,
     /// Date for which the list reports the facts.
     pub known_on: NaiveDate,

@@ -7,7 +7,8 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::NaiveDate;
 use permanence_core::care::{
-    Account, CareHistory, Settled, SourceState, Teller, Timeline, Told, members, settle,
+    Account, CareHistory, ChosenFact, FactSource, SourceState, SourcedValue, Timeline, members,
+    settle,
 };
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
@@ -33,7 +34,7 @@ pub struct Sheet<'a> {
     /// The facts that each source reports.
     pub accounts: Vec<Account>,
     /// For each fact, the value that was chosen from `accounts`, by name in snake case.
-    pub settled: BTreeMap<String, Settled>,
+    pub settled: BTreeMap<String, ChosenFact>,
     /// The facts that staff set on the case and that still apply. They override `settled`.
     pub said: Vec<&'a CaseFact>,
     pub child: &'a Child,
@@ -154,7 +155,7 @@ impl<'a> Sheet<'a> {
             let records = self.child.stored_records().map(|named| &named.record).chain(&events);
             let known = |name: &FactName| self.value(name.as_str()).cloned();
             let facts = current_facts(records, self.dictionary, &self.timeline, self.as_of, known);
-            self.add(vec![Account { by: Teller::Panel, facts }])?;
+            self.add(vec![Account { by: FactSource::Panel, facts }])?;
         }
         let child = self.child;
         let earlier = |dictionary: &Dictionary, as_of| child.facts(dictionary, as_of);
@@ -173,7 +174,7 @@ impl<'a> Sheet<'a> {
     /// later applies.
     fn add(&mut self, mut accounts: Vec<Account>) -> Result<(), ServiceError> {
         for account in &mut accounts {
-            account.facts.retain(|name, told| self.accepts(name, &told.value));
+            account.facts.retain(|name, sourced| self.accepts(name, &sourced.value));
         }
         accounts.retain(|account| !account.facts.is_empty());
         if !accounts.is_empty() {
@@ -200,20 +201,20 @@ impl<'a> Sheet<'a> {
 
     /// Sets a fact that follows from the council's own records, as known on the day of the sheet.
     pub(super) fn conclude(&mut self, name: &str, value: Value) {
-        self.conclude_from(Teller::Api, name, value);
+        self.conclude_from(FactSource::Api, name, value);
     }
 
     /// Sets a fact that follows from the records of the source `by`, as known on the day of the sheet.
-    pub(super) fn conclude_from(&mut self, by: Teller, name: &str, value: Value) {
-        let told = Told { value, known_on: self.as_of, may_be_earlier: false };
-        self.settled.insert(name.to_owned(), Settled { by, told });
+    pub(super) fn conclude_from(&mut self, by: FactSource, name: &str, value: Value) {
+        let sourced = SourcedValue { value, known_on: self.as_of, may_be_earlier: false };
+        self.settled.insert(name.to_owned(), ChosenFact { by, sourced });
     }
 
     /// The value of a fact: the value that staff set, or else the value from the records.
     pub fn value(&self, name: &str) -> Option<&Value> {
         let said =
             self.user_facts_in_force().find(|fact| fact.name == name).map(|fact| &fact.value);
-        said.or_else(|| Some(&self.settled.get(name)?.told.value))
+        said.or_else(|| Some(&self.settled.get(name)?.sourced.value))
     }
 
     pub(super) fn user_facts_in_force(&self) -> impl Iterator<Item = &'a CaseFact> {

@@ -2,7 +2,7 @@
 //! review or plan that it lacks does not exist. The fact is then "none" instead of unknown.
 
 use chrono::{Months, NaiveDate};
-use permanence_core::care::{GROUPS, Settled, Teller, TimeInCare};
+use permanence_core::care::{ChosenFact, FactSource, GROUPS, TimeInCare};
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
 use permanence_core::contract::record::day;
@@ -85,14 +85,14 @@ impl Sheet<'_> {
     /// Keeps a plan that Annex A lists although an SSD extract has none. An extract reads only one form of the case
     /// system, so it can miss a plan.
     fn keep_listed_plan(&mut self) {
-        let lists = self.accounts.iter().filter(|it| it.by == Teller::AnnexA);
+        let lists = self.accounts.iter().filter(|it| it.by == FactSource::AnnexA);
         let mut answers = lists.filter_map(|it| it.facts.get(fact::HAS_PERMANENCE_PLAN));
-        if let Some(told) = answers.find(|it| it.value == true)
+        if let Some(sourced) = answers.find(|it| it.value == true)
             && self.timeline.plan().is_some()
             && let Some(answer) = self.settled.get_mut(fact::HAS_PERMANENCE_PLAN)
             && is_listed_without_plan(answer)
         {
-            *answer = Settled { by: Teller::AnnexA, told: told.clone() };
+            *answer = ChosenFact { by: FactSource::AnnexA, sourced: sourced.clone() };
         }
     }
 
@@ -103,7 +103,7 @@ impl Sheet<'_> {
         });
         let listed = self.settled.get(fact::HAS_PERMANENCE_PLAN);
         let none_listed_on =
-            listed.filter(|it| is_listed_without_plan(it)).map(|it| it.told.known_on);
+            listed.filter(|it| is_listed_without_plan(it)).map(|it| it.sourced.known_on);
         let has_plan = self.settled.contains_key(fact::PERMANENCE_PLAN_ON)
             || (listed.is_some() && none_listed_on.is_none());
         // A plan that was due before staff took the child over may be in the other system.
@@ -123,10 +123,10 @@ impl Sheet<'_> {
             && let Some(mut none) = self
                 .settled
                 .get(fact::HAS_PERMANENCE_PLAN)
-                .filter(|it| it.told.value == false)
+                .filter(|it| it.sourced.value == false)
                 .cloned()
         {
-            none.told.value = Value::Null;
+            none.sourced.value = Value::Null;
             self.settled.entry(fact::OPTION.to_owned()).or_insert(none);
         }
     }
@@ -171,7 +171,7 @@ impl Sheet<'_> {
             None => time.may_be_earlier.then_some(time.started_on),
             Some(to) if !self.complete.has_delivered_reviews => Some(to),
             Some(_) => {
-                self.settled.get(fact::REVIEWS_KNOWN_FROM).and_then(|it| day(&it.told.value))
+                self.settled.get(fact::REVIEWS_KNOWN_FROM).and_then(|it| day(&it.sourced.value))
             }
         };
         let entry = |(on, number): (&NaiveDate, u32)| match known_from {
@@ -189,7 +189,7 @@ impl Sheet<'_> {
         }
         // A move that a user enters continues the time in care that a list shows.
         let began = self.settled.get(fact::BECAME_LOOKED_AFTER_ON);
-        if !time.may_be_earlier && began.is_some_and(|it| it.told.may_be_earlier) {
+        if !time.may_be_earlier && began.is_some_and(|it| it.sourced.may_be_earlier) {
             facts.push((fact::BECAME_LOOKED_AFTER_ON, Some(json!(time.started_on))));
         }
         facts

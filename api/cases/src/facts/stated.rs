@@ -3,7 +3,7 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_core::Code;
-use permanence_core::care::Teller;
+use permanence_core::care::FactSource;
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
 use permanence_core::contract::record::{HISTORY, Record, RecordKind, THIS_BOOKING, day};
@@ -22,7 +22,7 @@ use crate::facts::child::Child;
 
 /// A form, or a record of a panel or tracker, from which facts about a child follow.
 #[derive(Debug, Clone, PartialEq)]
-pub enum Stated {
+pub enum PanelOrFormRecord {
     Form(SubmittedForm),
     /// A booking that is on the agenda or decided.
     Booking(BookingWithSitting),
@@ -30,12 +30,12 @@ pub enum Stated {
     /// An urgent decision that the panel has to ratify, even if it does not count until then.
     Urgent(Box<UrgentDecision>, DateTime<Utc>),
     /// Any record, in the generic form that a rulebook can select.
-    Record(Named),
+    Record(RulebookRecord),
 }
 
 /// A record in the generic form that a rulebook can select, with its booking and the time of its last change.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Named {
+pub struct RulebookRecord {
     pub booking_id: Option<BookingId>,
     pub record: Record,
     pub at: DateTime<Utc>,
@@ -76,7 +76,7 @@ pub struct Outcome {
     pub at: DateTime<Utc>,
 }
 
-impl Stated {
+impl PanelOrFormRecord {
     /// Whether the record is this booking, or its decision.
     #[must_use]
     pub fn is_of(&self, booking: BookingId) -> bool {
@@ -105,11 +105,11 @@ impl Stated {
     }
 
     /// The source to which its facts are attributed.
-    pub const fn source(&self) -> Teller {
+    pub const fn source(&self) -> FactSource {
         match self {
-            Self::Form(_) => Teller::Form,
+            Self::Form(_) => FactSource::Form,
             Self::Booking(_) | Self::Decision(_) | Self::Urgent(..) | Self::Record(_) => {
-                Teller::Panel
+                FactSource::Panel
             }
         }
     }
@@ -125,7 +125,7 @@ impl Stated {
     }
 }
 
-impl Named {
+impl RulebookRecord {
     /// The date of the sitting to which the record belongs.
     pub(super) fn held_on(&self) -> Option<NaiveDate> {
         day(self.record.members.get("panelDate")?)
@@ -153,7 +153,7 @@ impl Child {
     pub fn focus_on(&mut self, booking: BookingId) {
         self.stated.retain(|record| !record.is_of(booking));
         for stated in &mut self.stated {
-            let Stated::Record(named) = stated else { continue };
+            let PanelOrFormRecord::Record(named) = stated else { continue };
             let is_own = named.booking_id == Some(booking);
             // The recommendation on another booking is not the `recommended_on` of this one.
             if is_own || named.record.kind == RecordKind::Recommendation {
@@ -163,21 +163,21 @@ impl Child {
     }
 
     /// The forms, or the records of panels and trackers, of one kind.
-    pub fn records_of(&self, kind: RecordKind) -> impl Iterator<Item = &Named> {
+    pub fn records_of(&self, kind: RecordKind) -> impl Iterator<Item = &RulebookRecord> {
         self.stored_records().filter(move |named| named.record.kind == kind)
     }
 
     /// The decisions outside panel that the panel has to ratify, or has.
     pub fn urgent_decisions(&self) -> impl Iterator<Item = &UrgentDecision> {
         self.stated.iter().filter_map(|stated| match stated {
-            Stated::Urgent(decision, _) => Some(&**decision),
+            PanelOrFormRecord::Urgent(decision, _) => Some(&**decision),
             _ => None,
         })
     }
 
-    pub(crate) fn stored_records(&self) -> impl Iterator<Item = &Named> + Clone {
+    pub(crate) fn stored_records(&self) -> impl Iterator<Item = &RulebookRecord> + Clone {
         self.stated.iter().filter_map(|stated| match stated {
-            Stated::Record(named) => Some(named),
+            PanelOrFormRecord::Record(named) => Some(named),
             _ => None,
         })
     }

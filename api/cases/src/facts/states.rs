@@ -2,7 +2,7 @@
 //! states into one answer.
 
 use chrono::{Days, NaiveDate};
-use permanence_core::care::{CareHistory, CareState, Doubt, SourceState, Teller};
+use permanence_core::care::{CareHistory, CareState, Doubt, FactSource, SourceState};
 use permanence_core::contract::fact;
 use permanence_service::fact_sheet::local_day;
 
@@ -72,7 +72,7 @@ impl Child {
     /// The child's state of care according to each list of one source.
     pub(super) fn states_listed_by(
         &self,
-        by: Teller,
+        by: FactSource,
         as_of: NaiveDate,
     ) -> impl Iterator<Item = SourceState> {
         let lists = self.listed.iter().filter(move |list| list.source == by);
@@ -130,8 +130,9 @@ impl Child {
 
     fn episodes_changed_on(&self) -> Option<NaiveDate> {
         let episodes = self.events.iter().chain(&self.withdrawn).filter(|it| it.kind == EPISODE);
-        let own = episodes
-            .filter(|it| Teller::of(&it.source) == Teller::Api || it.uncorrected().is_some());
+        let own = episodes.filter(|it| {
+            FactSource::of(&it.source) == FactSource::Api || it.uncorrected().is_some()
+        });
         own.map(|it| local_day(it.updated_at)).max()
     }
 

@@ -26,7 +26,7 @@ use serde::Deserialize as _;
 
 use super::collector::{RecordCollector, object, tracker_records};
 use super::record::{CaseFact, ListedFacts};
-use super::stated::Stated;
+use super::stated::PanelOrFormRecord;
 use super::store_excerpts::{
     Advice, Booking, Decision, FollowUp, Form, Paper, Report, TrackerEntry,
 };
@@ -44,7 +44,7 @@ pub(crate) struct ChildRecords {
     pub events: Vec<CareEvent>,
     pub said: Vec<CaseFact>,
     pub listed: Vec<ListedFacts>,
-    pub stated: Vec<(CaseId, Stated)>,
+    pub stated: Vec<(CaseId, PanelOrFormRecord)>,
     pub syncs: Vec<SyncRow>,
     pub coverage: Coverage,
     pub first_day: Option<NaiveDate>,

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use std::collections::BTreeMap;
 
 use chrono::NaiveDate;
-use permanence_core::care::{GROUPS, Settled, Teller, Told};
+use permanence_core::care::{ChosenFact, FactSource, GROUPS, SourcedValue};
 use permanence_core::contract::fact;
 use permanence_core::contract::record::day;
 use permanence_core::option::PermanenceOption;
@@ -33,23 +33,23 @@ impl Child {
     /// The facts from the `sources`, plus any admission or move that a user set as a fact and that the sources lack.
     pub(super) fn with_user_state<'a>(
         &self,
-        sources: &'a BTreeMap<String, Settled>,
+        sources: &'a BTreeMap<String, ChosenFact>,
         as_of: NaiveDate,
-    ) -> Cow<'a, BTreeMap<String, Settled>> {
+    ) -> Cow<'a, BTreeMap<String, ChosenFact>> {
         let mut facts = Cow::Borrowed(sources);
         for said in self.said.iter().filter(|it| it.dated_on.is_none_or(|on| on <= as_of)) {
             let (name, known) = (said.name.as_str(), sources.get(said.name.as_str()));
-            let is_later = day(&said.value) > known.and_then(|it| day(&it.told.value));
+            let is_later = day(&said.value) > known.and_then(|it| day(&it.sourced.value));
             let is_only =
                 known.is_none() && [fact::LOOKED_AFTER, fact::PLACEMENT_TYPE].contains(&name);
             let is_change = STARTS.contains(&name) || name == fact::RETURNED_FROM_ADOPTERS_ON;
             if is_only || (is_later && is_change) {
-                let told = Told {
+                let sourced = SourcedValue {
                     value: said.value.clone(),
                     known_on: entered_on(said),
                     may_be_earlier: false,
                 };
-                facts.to_mut().insert(name.to_owned(), Settled { by: Teller::Api, told });
+                facts.to_mut().insert(name.to_owned(), ChosenFact { by: FactSource::Api, sourced });
             }
         }
         facts
@@ -107,24 +107,25 @@ impl Sheet<'_> {
 
     fn is_replaced(&self, said: &CaseFact) -> Result<bool, ServiceError> {
         let name = said.name.as_str();
-        let recorded = self.settled.get(name).filter(|it| it.told.value != said.value);
-        let Some(Settled { by, told }) = recorded.filter(|it| !it.told.value.is_null()) else {
+        let recorded = self.settled.get(name).filter(|it| it.sourced.value != said.value);
+        let Some(ChosenFact { by, sourced }) = recorded.filter(|it| !it.sourced.value.is_null())
+        else {
             return Ok(false);
         };
         if name == fact::OPTION && !said.value.is_null() {
             return Ok(said.source == FROM_TABLE || entered_on(said) <= self.as_of);
         }
-        if is_not_yet(&told.value) || told.value.as_array().is_some_and(Vec::is_empty) {
+        if is_not_yet(&sourced.value) || sourced.value.as_array().is_some_and(Vec::is_empty) {
             return Ok(false);
         }
         // An imported table of facts shows one day. Its values must not hide what users record, and its "none" must
         // not hide any record.
         if said.source == FROM_TABLE {
-            return Ok(said.value.is_null() || (!by.is_import() && !told.may_be_earlier));
+            return Ok(said.value.is_null() || (!by.is_import() && !sourced.may_be_earlier));
         }
         Ok(is_not_yet(&said.value)
-            && (day(&told.value) > Some(entered_on(said))
-                || !self.was_on_record(said, &told.value)?))
+            && (day(&sourced.value) > Some(entered_on(said))
+                || !self.was_on_record(said, &sourced.value)?))
     }
 
     /// Whether the records already had `value` when a user set the fact to "none". If so, the user meant to overrule

@@ -12,7 +12,7 @@ use super::service::stored;
 use super::store::{changed_by_people, protection_positions};
 
 /// The lines of the destruction log for one case that are newer than the database.
-pub struct Lost {
+pub struct LostProtections {
     pub lines: Vec<Protections>,
     /// Older lines with a protection that the database lacks, and that the newest ones have ended again.
     pub earlier: Vec<Protections>,
@@ -20,7 +20,7 @@ pub struct Lost {
     pub change: Option<Change>,
 }
 
-impl Lost {
+impl LostProtections {
     /// Whether the lines have a protection that the database lacks.
     #[must_use]
     pub fn protects(&self) -> bool {
@@ -33,7 +33,7 @@ pub async fn find(
     conn: &mut Conn,
     council: &CouncilCode,
     lines: &[Protections],
-) -> Result<BTreeMap<Protected, Lost>, StoreError> {
+) -> Result<BTreeMap<Protected, LostProtections>, StoreError> {
     let positions = protection_positions(conn, council).await?;
     let (latest, mut lost) = (latest(lines), BTreeMap::new());
     for (of, line) in latest.iter().filter(|(of, it)| positions.get(*of) < Some(&it.position)) {
@@ -41,7 +41,11 @@ pub async fn find(
             if !line.is_empty() {
                 lost.insert(
                     *of,
-                    Lost { lines: vec![(*line).clone()], earlier: Vec::new(), change: None },
+                    LostProtections {
+                        lines: vec![(*line).clone()],
+                        earlier: Vec::new(),
+                        change: None,
+                    },
                 );
             }
             continue;
@@ -61,7 +65,7 @@ pub async fn find(
         let (earlier, of) = (lines.iter().filter(is_ended).cloned().collect(), stored.case_id());
         lost.insert(
             of,
-            Lost { change: Some(Change::new(stored, &newest)), lines: newest, earlier },
+            LostProtections { change: Some(Change::new(stored, &newest)), lines: newest, earlier },
         );
     }
     Ok(lost)
@@ -84,7 +88,7 @@ pub async fn opening(
     council: &CouncilCode,
     lines: Vec<Protections>,
     since: i64,
-) -> Result<Option<(Protected, Lost)>, StoreError> {
+) -> Result<Option<(Protected, LostProtections)>, StoreError> {
     let Some(of) = lines.first().map(Protections::case_id) else { return Ok(None) };
     let Some(stored) = stored(conn, council, &Positions::new(), of).await? else { return Ok(None) };
     let changed = changed_by_people(conn, council).await?;
@@ -93,5 +97,5 @@ pub async fn opening(
     }
     let (of, change) = (stored.case_id(), Change::new(stored, &lines).opening());
     Ok((!change.is_empty())
-        .then(|| (of, Lost { change: Some(change), lines, earlier: Vec::new() })))
+        .then(|| (of, LostProtections { change: Some(change), lines, earlier: Vec::new() })))
 }

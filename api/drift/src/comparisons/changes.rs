@@ -6,7 +6,7 @@ use chrono::NaiveDate;
 use permanence_api_macros::dto;
 use permanence_cases::record::Case;
 use permanence_core::evaluation::Severity;
-use permanence_core::evaluator::Applying;
+use permanence_core::evaluator::ApplyingClauses;
 use permanence_core::mechanism::Context;
 use permanence_core::rulebook::{Policy, ProcessStep, Rule};
 use permanence_core::weekly::Assessment;
@@ -123,7 +123,7 @@ pub(super) struct ChildResult {
     /// Whether the child is on the list of missing data. Facts that count as not checked do not put a child there.
     pub has_missing_data: bool,
     pub findings: Vec<Finding>,
-    pub applying: Applying,
+    pub applying: ApplyingClauses,
 }
 
 impl ComparedCount {

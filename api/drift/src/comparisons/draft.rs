@@ -14,7 +14,7 @@ use permanence_core::weekly::{Outlook, Window};
 use permanence_core::{Capability, Finding};
 use permanence_host::plugins::draft::{self, Questions};
 use permanence_host::plugins::{Council, EvaluateError};
-use permanence_panel::due_work::{self, About, catch_up};
+use permanence_panel::due_work::{self, DueWorkFor, catch_up};
 use permanence_service::access::store::case_ids_within;
 use permanence_service::calendar::Calendar;
 use permanence_service::{CouncilContext, ServiceError};
@@ -62,7 +62,7 @@ pub async fn compare(
     active: Policy,
     draft: Policy,
 ) -> Result<Changes, ServiceError> {
-    catch_up(context, About::Council, due_work::Extent::Status).await?;
+    catch_up(context, DueWorkFor::Council, due_work::Extent::Status).await?;
     let (council, window) = (Arc::clone(&context.council), Window { as_of, weeks: Window::WEEKS });
     let of_active = Calendar::of(context, &active, &[Capability::Exceptions], as_of).await?;
     let of_draft = Calendar::of(context, &draft, &[Capability::Exceptions], as_of).await?;

@@ -18,7 +18,7 @@ use serde_json::{Map, Value};
 use sha2::{Digest as _, Sha256};
 
 use super::service;
-use super::service::{Side, Two};
+use super::service::{PolicyPair, Side};
 use super::views::PolicyComparison;
 
 pub fn configure(routes: &mut Routes) {
@@ -120,7 +120,7 @@ async fn compare_councils(
         ];
         let as_of = body.as_of.unwrap_or_else(|| state.clock.today());
         let active = Side::new(&context.council, body.edition.as_deref(), as_of, "/edition")?;
-        let two = Two::of_draft(active, as_of);
+        let two = PolicyPair::of_draft(active, as_of);
         let (draft, edition) = (Value::Object(draft.clone()), body.against.edition.as_deref());
         let compared = service::draft(&context, scopes, &two, draft, edition).await?;
         // The counts of a draft's conditions also say something about the children who are not named.
@@ -157,7 +157,7 @@ impl ComparisonRequest {
         &self,
         state: &State,
         own: &Arc<permanence_host::plugins::Council>,
-    ) -> Result<Two, ServiceError> {
+    ) -> Result<PolicyPair, ServiceError> {
         let as_of = self.as_of.unwrap_or_else(|| state.clock.today());
         let other = match self.against.council.as_deref() {
             None => own,
@@ -174,7 +174,7 @@ impl ComparisonRequest {
             let message = "A caseload can only be compared on `exceptions` and `checkpoints`.";
             return Err(ServiceError::invalid("/capabilities", "not_of_a_caseload", message));
         }
-        Ok(Two {
+        Ok(PolicyPair {
             own: Side::new(own, self.edition.as_deref(), as_of, "/edition")?,
             other: Side::new(other, self.against.edition.as_deref(), as_of, "/against/edition")?,
             as_of,
@@ -219,7 +219,7 @@ impl ComparisonRequest {
 }
 
 /// Identifies a caseload comparison, so that a cursor is only valid for its own comparison.
-fn fingerprint(body: &ComparisonRequest, two: &Two) -> String {
+fn fingerprint(body: &ComparisonRequest, two: &PolicyPair) -> String {
     let mut hash = Sha256::new();
     for part in [
         two.as_of.to_string(),

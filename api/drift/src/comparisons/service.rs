@@ -12,7 +12,7 @@ use permanence_core::contract::NamedDay;
 use permanence_core::evaluation::Question;
 use permanence_core::rulebook::Policy;
 use permanence_core::{Answer, Capability, Code, FactError, Facts, Finding, compare};
-use permanence_host::plugins::{self, Asked, Council, EvaluateError};
+use permanence_host::plugins::{self, Council, EditionQuestion, EvaluateError};
 use permanence_policy::evaluations::service as evaluations;
 use permanence_service::{Caller, CouncilContext, Fault, ServiceError, Services};
 use permanence_store::CaseScope;
@@ -32,7 +32,7 @@ pub struct Side {
 
 /// Two policies and the capabilities to evaluate.
 #[derive(Clone)]
-pub struct Two {
+pub struct PolicyPair {
     /// The caller's council.
     pub own: Side,
     pub other: Side,
@@ -90,7 +90,7 @@ pub struct DraftCompared {
     pub changes: Changes,
 }
 
-impl Two {
+impl PolicyPair {
     /// The active side of a comparison with a draft, which is evaluated like the weekly list and the due dates of a case.
     pub fn of_draft(own: Side, as_of: NaiveDate) -> Self {
         let capabilities = vec![Capability::Exceptions, Capability::Checkpoints];
@@ -122,15 +122,18 @@ impl Side {
         policy.ok_or(ServiceError::NotFound)
     }
 
-    fn asked(&self, as_of: NaiveDate, facts: Facts) -> Asked {
-        Asked { edition: self.edition.clone(), question: Question { as_of, facts } }
+    fn asked(&self, as_of: NaiveDate, facts: Facts) -> EditionQuestion {
+        EditionQuestion { edition: self.edition.clone(), question: Question { as_of, facts } }
     }
 }
 
 /// Compares two policies on facts from the request.
 ///
 /// A fact that only one policy can read is ignored by the other and reported; a fact that neither can read is an error.
-pub async fn facts(two: &Two, members: &Map<String, Value>) -> Result<FactsCompared, ServiceError> {
+pub async fn facts(
+    two: &PolicyPair,
+    members: &Map<String, Value>,
+) -> Result<FactsCompared, ServiceError> {
     let (own, own_faults) = read_each(members, two.own.policy()?);
     let (other, other_faults) = read_each(members, two.other.policy()?);
     let read_by_none = own_faults
@@ -164,7 +167,7 @@ pub async fn facts(two: &Two, members: &Map<String, Value>) -> Result<FactsCompa
 pub async fn cases(
     services: &Services,
     caller: &Caller,
-    two: &Two,
+    two: &PolicyPair,
     after: Option<CaseId>,
     limit: u16,
 ) -> Result<CaseloadCompared, ServiceError> {
@@ -206,7 +209,7 @@ pub async fn cases(
 pub async fn draft(
     context: &CouncilContext,
     scopes: Vec<CaseScope>,
-    two: &Two,
+    two: &PolicyPair,
     document: Value,
     edition: Option<&str>,
 ) -> Result<DraftCompared, ServiceError> {
@@ -237,7 +240,11 @@ impl CaseloadCompared {
     }
 }
 
-fn compared(two: &Two, own: &[Answer], other: &[Answer]) -> Result<Comparison, ServiceError> {
+fn compared(
+    two: &PolicyPair,
+    own: &[Answer],
+    other: &[Answer],
+) -> Result<Comparison, ServiceError> {
     let findings = |answers: &[Answer]| -> Vec<Finding> {
         answers.iter().flat_map(|answer| answer.findings.clone()).collect()
     };
@@ -287,7 +294,7 @@ async fn answers_to_facts(
 async fn answers_to_each(
     side: &Side,
     capabilities: &[Capability],
-    asked: Vec<Asked>,
+    asked: Vec<EditionQuestion>,
 ) -> Result<Vec<Vec<Answer>>, ServiceError> {
     let mut answers: Vec<Vec<Answer>> = asked.iter().map(|_| Vec::new()).collect();
     for capability in capabilities {

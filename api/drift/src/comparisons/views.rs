@@ -11,7 +11,8 @@ use permanence_http::values::{number, texts};
 use uuid::Uuid;
 
 use super::service::{
-    CaseCompared, CaseloadCompared, DayDiffers, DraftCompared, FactsCompared, Side, Two, Unread,
+    CaseCompared, CaseloadCompared, DayDiffers, DraftCompared, FactsCompared, PolicyPair, Side,
+    Unread,
 };
 use super::views_draft::DraftComparison;
 
@@ -195,7 +196,7 @@ pub struct PolicyComparison {
 }
 
 impl PolicyComparison {
-    fn between(two: &Two) -> Self {
+    fn between(two: &PolicyPair) -> Self {
         Self {
             as_of: two.as_of,
             own: ComparedSide::from(&two.own),
@@ -211,7 +212,7 @@ impl PolicyComparison {
         }
     }
 
-    pub(crate) fn of_facts(two: &Two, compared: FactsCompared) -> Self {
+    pub(crate) fn of_facts(two: &PolicyPair, compared: FactsCompared) -> Self {
         Self {
             differences: views(compared.findings.differences),
             unchanged: texts(&compared.findings.unchanged),
@@ -222,7 +223,7 @@ impl PolicyComparison {
         }
     }
 
-    pub fn of_draft(two: &Two, compared: DraftCompared) -> Self {
+    pub fn of_draft(two: &PolicyPair, compared: DraftCompared) -> Self {
         Self {
             other: ComparedSide { edition: compared.edition, ..ComparedSide::from(&two.own) },
             draft: Some(DraftComparison::new(compared.changes, compared.later_editions)),
@@ -231,7 +232,7 @@ impl PolicyComparison {
     }
 
     pub(crate) fn of_caseload(
-        two: &Two,
+        two: &PolicyPair,
         compared: CaseloadCompared,
         next_cursor: Option<String>,
     ) -> Self {

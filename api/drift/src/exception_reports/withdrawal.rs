@@ -7,7 +7,7 @@ use permanence_core::contract::record::RecordKind;
 use permanence_core::tasks::A_WEEK;
 use permanence_panel::people::store::person_list_known;
 use permanence_panel::sittings::page::date_text;
-use permanence_panel::tasks::own::OwnAction;
+use permanence_panel::tasks::own::StandaloneTask;
 use permanence_panel::tasks::plausibility::refuse_blank;
 use permanence_panel::tasks::record::{REPORT_ID, TaskDetails};
 use permanence_panel::tasks::requests::{answer_in_txn, ask_in_txn};
@@ -64,13 +64,13 @@ pub(super) async fn withdraw(
 async fn request_to_correct(
     context: &CouncilContext,
     report: &ExceptionReport,
-) -> Result<(OwnAction, TaskDetails), ServiceError> {
+) -> Result<(StandaloneTask, TaskDetails), ServiceError> {
     let (today, user) =
         (context.services.today(), Vec::from_iter(writer(context, report.id).await?));
     let known =
         context.read(async |conn, council| person_list_known(conn, council, &[], &user).await);
     let written_on = date_text(report.as_of);
-    let action = OwnAction {
+    let action = StandaloneTask {
         description: format!("Correct the exception report of {written_on}, which was sent back"),
         responsible_role: None,
         assignee: known.await?.pop().filter(|it| !it.has_left(today)),

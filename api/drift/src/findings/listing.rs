@@ -9,13 +9,13 @@ use permanence_cases::facts::child::Child;
 use permanence_core::Finding;
 use permanence_core::weekly::Window;
 use permanence_host::plugins::Council;
-use permanence_panel::due_work::{About, Extent, catch_up};
+use permanence_panel::due_work::{DueWorkFor, Extent, catch_up};
 use permanence_panel::people::names::Names;
 use permanence_service::{Caller, CouncilContext, ServiceError, Services};
 
 use super::service::{FindingCursor, FindingQuestion, FindingSort, ListedFinding, select};
 use crate::steps::ChosenStep;
-use crate::steps::sight::Sight;
+use crate::steps::sight::StepVisibility;
 use crate::weekly::caseload::entry::Entry;
 use crate::weekly::caseload::group::{ByTimeLimit, Group, merged};
 use crate::weekly::caseload::{BATCH_SIZE, Selection};
@@ -43,7 +43,7 @@ pub async fn exceptions(
     let (services, caller, council) = (services.clone(), caller.clone(), Arc::clone(council));
     let context = CouncilContext { services, caller, council };
     let (page, next) =
-        page_with_steps(&context, &question, &Sight::of(&context.caller, None)).await?;
+        page_with_steps(&context, &question, &StepVisibility::of(&context.caller, None)).await?;
     Ok((page.into_iter().map(|it| it.exception).collect(), next))
 }
 
@@ -51,9 +51,9 @@ pub async fn exceptions(
 pub(super) async fn page_with_steps(
     context: &CouncilContext,
     question: &FindingQuestion,
-    sight: &Sight,
+    sight: &StepVisibility,
 ) -> Result<FoundPage, ServiceError> {
-    let about = question.filter.case_id.map_or(About::Council, About::Case);
+    let about = question.filter.case_id.map_or(DueWorkFor::Council, DueWorkFor::Case);
     catch_up(context, about, Extent::Status).await?;
     let cases = select(context, question.as_of, &question.filter).await?;
     page_of(context, &cases, question, sight).await
@@ -74,7 +74,7 @@ pub async fn findings_of_child(
     context: &CouncilContext,
     child: Child,
     question: &FindingQuestion,
-    sight: &Sight,
+    sight: &StepVisibility,
 ) -> Result<ChildDrift, ServiceError> {
     let window = Window { as_of: question.as_of, weeks: Window::WEEKS };
     let cases = Selection::of_children(context, vec![child], window).await?;
@@ -88,7 +88,7 @@ async fn page_of(
     context: &CouncilContext,
     cases: &Selection<'_>,
     question: &FindingQuestion,
-    sight: &Sight,
+    sight: &StepVisibility,
 ) -> Result<FoundPage, ServiceError> {
     let (mut page, next) = match question.sort {
         FindingSort::Created => by_case(cases, question, sight).await?,
@@ -112,7 +112,7 @@ type FoundPage = (Vec<FindingWithStep>, Option<FindingCursor>);
 async fn by_case(
     cases: &Selection<'_>,
     question: &FindingQuestion,
-    sight: &Sight,
+    sight: &StepVisibility,
 ) -> Result<FoundPage, ServiceError> {
     let (from, named) = match &question.after {
         Some(FindingCursor::OfCase(id, named)) => (Bound::Included(id), *named),
@@ -153,7 +153,7 @@ async fn by_case(
 async fn by_time_limit(
     cases: &Selection<'_>,
     question: &FindingQuestion,
-    sight: &Sight,
+    sight: &StepVisibility,
 ) -> Result<FoundPage, ServiceError> {
     let latest_first = question.sort == FindingSort::LatestOverdue;
     let order = |day: Option<NaiveDate>| {
@@ -205,7 +205,7 @@ fn admit(
     entry: &Entry,
     finding: &Finding,
     question: &FindingQuestion,
-    sight: &Sight,
+    sight: &StepVisibility,
 ) -> Option<FindingWithStep> {
     if !question.filter.admits(finding) {
         return None;

@@ -12,7 +12,7 @@ use permanence_core::evaluation::Severity;
 use permanence_core::weekly::Window;
 use permanence_core::{Answer, Capability, Certainty, ClauseId, Code, Finding};
 use permanence_host::plugins::Council;
-use permanence_panel::due_work::{About, Extent, catch_up};
+use permanence_panel::due_work::{DueWorkFor, Extent, catch_up};
 use permanence_service::calendar::Calendar;
 use permanence_service::{Caller, CouncilContext, ServiceError, Services};
 use permanence_store::ids::{CaseId, ExceptionReportId};
@@ -122,7 +122,7 @@ pub async fn count_findings(
 ) -> Result<FindingCounts, ServiceError> {
     let (services, caller, council) = (services.clone(), caller.clone(), Arc::clone(council));
     let context = CouncilContext { services, caller, council };
-    catch_up(&context, About::Council, Extent::Status).await?;
+    catch_up(&context, DueWorkFor::Council, Extent::Status).await?;
     let cases = select(&context, as_of, &FindingFilter::default()).await?;
     let mut all = FindingCounts::default();
     for some in cases.sums(|sums| &sums.counts, count).await? {
@@ -185,7 +185,7 @@ pub async fn checkpoints(
     as_of: NaiveDate,
 ) -> Result<Answer, ServiceError> {
     let context = services.context(caller.clone())?;
-    catch_up(&context, About::Case(case_id), Extent::Status).await?;
+    catch_up(&context, DueWorkFor::Case(case_id), Extent::Status).await?;
     let work = services.work(caller);
     let child = work.list(async move |conn, caller| {
         child_load(conn, &caller.council, &caller.scope, case_id).await

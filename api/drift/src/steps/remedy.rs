@@ -3,9 +3,9 @@
 
 use chrono::NaiveDate;
 use permanence_cases::care_events::kinds::CareEventKind::{self, Episode, PermanencePlan, Review};
-use permanence_cases::facts::complete::{Completeness, Current, Source};
+use permanence_cases::facts::complete::{Completeness, CurrentSource, Source};
 use permanence_cases::facts::sheet::Sheet;
-use permanence_core::care::{CareState, Doubt, Teller};
+use permanence_core::care::{CareState, Doubt, FactSource};
 use permanence_core::code::snake;
 use permanence_core::contract::fact;
 use permanence_core::rulebook::ProcessStep;
@@ -67,7 +67,7 @@ impl Remedies {
         let ends_in_doubt =
             matches!(care.doubt(), Some(EndDoesNotFit | EndWithoutReason | NextEpisodeMissing));
         let lacks_start = sheet.timeline.in_care().is_some_and(|time| time.may_be_earlier);
-        let is_in_ssd = sheet.accounts.iter().any(|it| it.by == Teller::Ssd);
+        let is_in_ssd = sheet.accounts.iter().any(|it| it.by == FactSource::Ssd);
         Self {
             complete: sheet.complete,
             lacks_start,
@@ -219,7 +219,7 @@ impl Remedies {
     }
 }
 
-fn is_synced(kind: Option<Current>) -> bool {
+fn is_synced(kind: Option<CurrentSource>) -> bool {
     kind.is_some_and(|it| it.source == Source::Sync)
 }
 

@@ -16,13 +16,13 @@ use super::{Action, ChosenStep, WhyBook};
 
 /// Which of the records behind steps one reader may see.
 #[derive(Debug, Clone)]
-pub struct Sight {
+pub struct StepVisibility {
     /// The cases whose bookings and decisions the reader sees.
     panels: CaseScope,
     seal: Seal,
 }
 
-impl Sight {
+impl StepVisibility {
     /// Sees all records. It is for the command line, whose user has the whole database.
     #[must_use]
     pub fn whole() -> Self {

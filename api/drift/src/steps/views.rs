@@ -12,7 +12,7 @@ use uuid::Uuid;
 
 use super::place::RecordingPlace;
 use super::sentence::form_title;
-use super::sight::Sight;
+use super::sight::StepVisibility;
 use super::{Action, ChosenStep, WhyBook};
 
 /// What kind of step comes next. Treat an unknown kind like `as_the_rule_says`.
@@ -162,9 +162,9 @@ pub struct StepForm {
 ///
 /// # Errors
 /// Any error of the store.
-pub(crate) async fn sight_of(who: &Authz<scope::ExceptionsRead>) -> Reply<Sight> {
+pub(crate) async fn sight_of(who: &Authz<scope::ExceptionsRead>) -> Reply<StepVisibility> {
     let of_panels = who.if_permitted::<scope::PanelRead>().await?;
-    Ok(Sight::of(&who.caller(), of_panels.map(|it| it.caller()).as_ref()))
+    Ok(StepVisibility::of(&who.caller(), of_panels.map(|it| it.caller()).as_ref()))
 }
 
 impl NextStep {

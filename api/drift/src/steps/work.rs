@@ -5,7 +5,7 @@
 
 use chrono::{Months, NaiveDate};
 use permanence_cases::facts::reports::CurrentReport;
-use permanence_cases::facts::stated::{Named, Stated};
+use permanence_cases::facts::stated::{PanelOrFormRecord, RulebookRecord};
 use permanence_core::care::About;
 use permanence_core::contract::code::postpones;
 use permanence_core::contract::fact;
@@ -80,8 +80,8 @@ impl ReportRef {
     }
 }
 
-impl From<&Named> for DecisionRef {
-    fn from(decision: &Named) -> Self {
+impl From<&RulebookRecord> for DecisionRef {
+    fn from(decision: &RulebookRecord) -> Self {
         Self { booking: decision.booking_id, on: decision.record.date }
     }
 }
@@ -147,11 +147,12 @@ impl<'a> VisibleWork<'a> {
 
     /// The latest booking that the sitting of this day did not settle.
     pub(super) fn left_open_on(self, held_on: NaiveDate) -> Option<(ListedBooking, &'a Record)> {
-        let is_postponed = |booking: &Named| {
+        let is_postponed = |booking: &RulebookRecord| {
             let mut decisions = self.of_panels(RecordKind::Decision);
             decisions.any(|it| it.booking_id == booking.booking_id && self.postpones(&it.record))
         };
-        let is_open = |it: &&Named| it.record.text("status") == Some("listed") || is_postponed(it);
+        let is_open =
+            |it: &&RulebookRecord| it.record.text("status") == Some("listed") || is_postponed(it);
         let of_day = self
             .of_panels(RecordKind::Booking)
             .filter(|it| it.record.members.get("panelDate").and_then(day) == Some(held_on));
@@ -210,7 +211,7 @@ impl<'a> VisibleWork<'a> {
     /// A sentence that says what was decided, by whom and when.
     pub(super) fn in_words(self, decided: DecisionRef) -> Option<String> {
         let mut made = self.inputs.child.stated.iter().filter_map(|stated| match stated {
-            Stated::Decision(it) if it.booking_id == decided.booking => Some(&it.brief),
+            PanelOrFormRecord::Decision(it) if it.booking_id == decided.booking => Some(&it.brief),
             _ => None,
         });
         let brief = made.rfind(|it| it.decided_on == decided.on)?;
@@ -226,7 +227,7 @@ impl<'a> VisibleWork<'a> {
         all.max_by_key(|it| it.record.date).map(DecisionRef::from)
     }
 
-    fn of_panels(self, kind: RecordKind) -> impl Iterator<Item = &'a Named> {
+    fn of_panels(self, kind: RecordKind) -> impl Iterator<Item = &'a RulebookRecord> {
         let all = self.inputs.child.records_of(kind);
         all.filter(move |it| {
             self.visibility == Visibility::Panels && it.record.date <= self.inputs.as_of

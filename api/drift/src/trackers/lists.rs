@@ -6,7 +6,7 @@ use chrono::NaiveDate;
 use permanence_core::Code;
 use permanence_core::contract::record::day;
 use permanence_core::rulebook::Tracker;
-use permanence_panel::due_work::trackers::{Fit, update_trackers};
+use permanence_panel::due_work::trackers::{TrackerFit, update_trackers};
 use permanence_panel::trackers::record::{EntryFilter, TrackerEntry};
 use permanence_panel::trackers::store::tracker_entry_list;
 use permanence_service::{Caller, CouncilContext, ServiceError};
@@ -43,7 +43,7 @@ pub struct SectionCount {
 pub(super) struct EntryPage {
     pub(super) entries: Vec<TrackerEntry>,
     pub(super) next: Option<TrackerEntryId>,
-    pub(super) fits: HashMap<CaseId, Fit>,
+    pub(super) fits: HashMap<CaseId, TrackerFit>,
 }
 
 pub async fn list(

@@ -9,7 +9,7 @@ use permanence_core::rejection::with_choices;
 use permanence_core::rulebook::{Policy, Tracker};
 use permanence_core::{Capability, Code, CouncilCode};
 use permanence_host::plugins::What;
-use permanence_panel::due_work::{About, follow_change};
+use permanence_panel::due_work::{DueWorkFor, follow_change};
 use permanence_panel::posts::record::check_posts;
 use permanence_panel::posts::service::Posts;
 use permanence_panel::tasks::plausibility::{refuse_before_child, refuse_blank};
@@ -79,7 +79,7 @@ pub async fn record(
         })
         .await?;
     // An entry can complete a task, which the weekly list reads.
-    follow_change(context, About::Case(case_id)).await;
+    follow_change(context, DueWorkFor::Case(case_id)).await;
     Ok(created)
 }
 
@@ -181,7 +181,7 @@ pub async fn update(
     fits(context, policy, What::Tracker, &tracker.code, &after.content)?;
     after.judged_by = context.judged_by(policy);
     let entry = context.work().write(async move |unit| unit.update(after, why).await).await?;
-    follow_change(context, About::Case(entry.case_id)).await;
+    follow_change(context, DueWorkFor::Case(entry.case_id)).await;
     Ok(entry)
 }
 

@@ -7,7 +7,7 @@ use permanence_cases::views::ChildName;
 use permanence_core::Finding;
 use permanence_core::rulebook::Policy;
 use permanence_http::{ETag, Operations};
-use permanence_panel::due_work::trackers::Fit;
+use permanence_panel::due_work::trackers::TrackerFit;
 use permanence_panel::people::names::Names;
 use permanence_panel::posts::views::OnBehalfView;
 use permanence_panel::trackers::record::{Feedback, Move, TrackerEntry};
@@ -113,7 +113,12 @@ pub struct TrackerEntryView {
 }
 
 impl TrackerEntryView {
-    pub(super) fn with_fit(self, entry: &TrackerEntry, fit: Option<&Fit>, policy: &Policy) -> Self {
+    pub(super) fn with_fit(
+        self,
+        entry: &TrackerEntry,
+        fit: Option<&TrackerFit>,
+        policy: &Policy,
+    ) -> Self {
         let Some(fit) = fit.filter(|_| entry.left_on.is_none()) else { return self };
         let tracker = policy.rulebook.trackers.iter().find(|it| it.code == entry.tracker);
         let has_condition = tracker.is_some_and(|it| it.has_condition(entry.section.as_ref()));

@@ -23,7 +23,7 @@ use serde::de::DeserializeOwned;
 
 use super::lists::ChangesSince;
 use super::outlook::{CouncilRecords, Evaluated, EvaluatedCases, evaluate};
-use super::snapshot::Listed;
+use super::snapshot::SnapshotChild;
 use super::sources::not_used;
 use super::store::{EarlierState, ReportOn, past_at};
 use super::tracked::Tracked;
@@ -73,7 +73,7 @@ pub(crate) async fn compare(
             let listed = evaluated.map(|(child, it)| {
                 let mut then = then.clone();
                 then.unknown.extend(not_used(child, &it.outlook.situation));
-                Listed::of(&Tracked::of(it, &then, window, &reports), &then)
+                SnapshotChild::of(&Tracked::of(it, &then, window, &reports), &then)
             });
             let compared = ChangesSince {
                 new: entry.now.new_since(&then),

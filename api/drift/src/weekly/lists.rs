@@ -20,10 +20,10 @@ use super::gravity::order_of_wait;
 pub use super::kinds::ListKind;
 pub use super::missing::MissingFact;
 use super::missing::{EARLIER_STEPS, MissingCounts, missing_facts};
-use super::snapshot::{Listed, Snapshot, counts_in};
+use super::snapshot::{Snapshot, SnapshotChild, counts_in};
 use super::sources::is_absence;
 use crate::steps::ChosenStep;
-use crate::steps::sight::Sight;
+use crate::steps::sight::StepVisibility;
 pub use crate::weekly::caseload::entry::Entry;
 use crate::weekly::caseload::group::{Group, merged};
 
@@ -39,7 +39,7 @@ pub struct Weekly {
     /// Number of rows that the newest files and syncs could not use. Their children may be on no list.
     pub refused_rows: usize,
     /// Which bookings, decisions and reports the steps may show to the reader.
-    pub(super) sight: Sight,
+    pub(super) sight: StepVisibility,
     pub(super) families: Families,
     /// The names of the social workers. Only a server's figures and downloads have them.
     pub(super) names: Names,
@@ -79,7 +79,7 @@ pub(crate) struct ChangesSince {
     pub(super) new: Vec<Reason>,
     pub(super) resolved: Vec<Reason>,
     /// What the lists showed for the child on that day; `None` if the council had no records then.
-    pub(super) before: Option<Listed>,
+    pub(super) before: Option<SnapshotChild>,
 }
 
 /// A child on one list.
@@ -97,7 +97,7 @@ impl Weekly {
         window: Window,
         since: Option<NaiveDate>,
         parts: Vec<Arc<GroupLists>>,
-        sight: Sight,
+        sight: StepVisibility,
         dictionary: &Dictionary,
         is_untracked_step: impl Fn(&ClauseId) -> bool,
     ) -> Self {
@@ -206,7 +206,9 @@ impl Weekly {
     }
 
     /// Every case, with what the lists had about it on the day `since`, if the council had records then.
-    pub(super) fn children_and_earlier(&self) -> impl Iterator<Item = (&Entry, Option<&Listed>)> {
+    pub(super) fn children_and_earlier(
+        &self,
+    ) -> impl Iterator<Item = (&Entry, Option<&SnapshotChild>)> {
         let all = self.parts.iter().flat_map(|part| &part.all);
         all.map(|it| (&*it.child, it.compared.as_ref().and_then(|it| it.before.as_ref())))
     }
@@ -218,9 +220,9 @@ impl Weekly {
     }
 
     pub fn snapshot(&self) -> Snapshot {
-        let listed = |entry: &Entry| Listed {
+        let listed = |entry: &Entry| SnapshotChild {
             last_row: entry.last_row.as_deref().cloned(),
-            ..Listed::of(&entry.tracked, &entry.now)
+            ..SnapshotChild::of(&entry.tracked, &entry.now)
         };
         let all = self.children().map(|it| (&*it.case.reference, listed(it)));
         Snapshot { known_to: self.known_to(), ..Snapshot::of(self.window.as_of, all) }

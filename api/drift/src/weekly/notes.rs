@@ -14,7 +14,7 @@ use permanence_returns::{LastRow, carry_history};
 use serde::{Deserialize, Serialize};
 
 use super::lists::Entry;
-use super::snapshot::{Listed, Snapshot};
+use super::snapshot::{Snapshot, SnapshotChild};
 use super::store::ReportOn;
 
 /// What was agreed for a child, with who does it and by when. Unlike an accepted delay, a note does not take the child
@@ -55,14 +55,14 @@ pub struct Delay {
 
 /// What a report without a server takes over from earlier ones.
 #[derive(Clone, Copy, Default)]
-pub struct Carried<'a> {
+pub struct CarriedFromLastReport<'a> {
     /// The report with which this one is compared.
     pub earlier: Option<&'a Snapshot>,
     /// The delays, each with the report in which it last held.
     pub delays: &'a [(&'a Delay, Option<&'a Snapshot>)],
 }
 
-impl Carried<'_> {
+impl CarriedFromLastReport<'_> {
     /// Adds to a child's row of Annex A list 8 the history that earlier reports saw, as a server would have stored it.
     /// Returns the row to carry to the next report.
     pub(super) fn remember(&self, child: &mut Child) -> Option<LastRow> {
@@ -91,7 +91,7 @@ impl Carried<'_> {
     }
 }
 
-fn listed<'a>(report: Option<&'a Snapshot>, child: &Child) -> Option<&'a Listed> {
+fn listed<'a>(report: Option<&'a Snapshot>, child: &Child) -> Option<&'a SnapshotChild> {
     report?.children.get(&child.case.reference)
 }
 

@@ -18,7 +18,7 @@ use permanence_core::weekly::{
     Assessment, Outlook, Practice, Progress, Reason, Situation, Wait, Window,
 };
 use permanence_core::{Answer, Capability, FactName, FactValue, Finding};
-use permanence_host::plugins::{Asked, Council, EvaluateError};
+use permanence_host::plugins::{Council, EditionQuestion, EvaluateError};
 use permanence_panel::due_work::postponed::{OverdueRequests, overdue_requests};
 use permanence_service::calendar::Calendar;
 use permanence_service::fact_sheet::not_accepted;
@@ -131,8 +131,9 @@ pub(crate) fn evaluate(
         child.is_listed || (whom == EvaluatedCases::All && !child.is_carer)
     };
     let listed = asked.iter().filter(|it| is_asked(it));
-    let now: Vec<&Asked> = listed.clone().map(|it| &it.now).collect();
-    let ahead: Vec<&Asked> = listed.map(|it| &it.ahead).filter(|_| window.weeks > 0).collect();
+    let now: Vec<&EditionQuestion> = listed.clone().map(|it| &it.now).collect();
+    let ahead: Vec<&EditionQuestion> =
+        listed.map(|it| &it.ahead).filter(|_| window.weeks > 0).collect();
     let wanted = [(Capability::Exceptions, Extent::Findings)];
     let mut now = council.evaluate_several_here(wanted, &now)?.into_iter();
     let mut ahead = council.evaluate_several_here(wanted, &ahead)?.into_iter();
@@ -199,9 +200,9 @@ pub(crate) struct ChildQuestions {
     /// The facts whose values the dictionary does not accept.
     pub rejected: BTreeSet<FactName>,
     /// The question for the day of the list.
-    pub now: Asked,
+    pub now: EditionQuestion,
     /// The question for the end of the list's window.
-    pub ahead: Asked,
+    pub ahead: EditionQuestion,
     timeline: Timeline,
     reach: SourceReach,
     kin: SiblingLinks,
@@ -254,7 +255,7 @@ pub(crate) fn questions(
     remedies.has_quiet_feed =
         sheet.complete.is_fed && sheet.complete.episodes.to.is_some_and(|to| is_quiet(to, day));
     let edition = policy.rulebook.edition.id.clone();
-    let now = Asked { edition, ..council.ask(window.as_of, facts) };
+    let now = EditionQuestion { edition, ..council.ask(window.as_of, facts) };
     let (mut ahead, is_carer) = (now.clone(), child.is_stated_carer());
     ahead.question.as_of = window.day_ahead(&situation);
     Ok(ChildQuestions {

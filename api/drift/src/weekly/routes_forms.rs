@@ -5,7 +5,7 @@ use permanence_http::auth::{Authz, scope};
 use permanence_http::problem::Problem;
 use permanence_http::{Listing, Reply};
 use permanence_panel::people::names::Names;
-use permanence_panel::tasks::requests::{News, count_news};
+use permanence_panel::tasks::requests::{AnsweredRequests, count_news};
 use permanence_service::rights::{Right, Role};
 use permanence_store::ids::CaseId;
 
@@ -123,7 +123,10 @@ async fn agreed(who: &Authz<scope::ExceptionsRead>, ids: Vec<CaseId>) -> Reply<A
 }
 
 /// For the caller's own list, what others have lately done to tasks.
-async fn news(who: &Authz<scope::ExceptionsRead>, list: ListKind) -> Reply<Option<News>> {
+async fn news(
+    who: &Authz<scope::ExceptionsRead>,
+    list: ListKind,
+) -> Reply<Option<AnsweredRequests>> {
     if list != ListKind::ToDo {
         return Ok(None);
     }

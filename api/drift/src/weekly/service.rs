@@ -9,7 +9,7 @@ use permanence_cases::service::visible;
 use permanence_core::identifier::spellings;
 use permanence_core::weekly::{Assessment, Outlook, Reported, Window};
 use permanence_core::{ClauseId, Finding};
-use permanence_panel::due_work::{About, Extent, catch_up};
+use permanence_panel::due_work::{DueWorkFor, Extent, catch_up};
 use permanence_panel::people::names::Names;
 use permanence_returns::reference_key;
 use permanence_service::{Caller, CouncilContext, ServiceError};
@@ -20,11 +20,11 @@ use super::caseload::group::Group;
 use super::families::Families;
 use super::filters::ChildFilters;
 use super::lists::{GroupLists, Weekly};
-use super::notes::Carried;
+use super::notes::CarriedFromLastReport;
 use super::own_work::OwnWork;
 use super::refused::refused_rows;
 use super::store::{ReportOn, case_ids, is_of_law, merged_since};
-use crate::steps::sight::Sight;
+use crate::steps::sight::StepVisibility;
 
 /// Request for the weekly list; an empty filter does not restrict it.
 #[derive(Debug, Clone)]
@@ -78,7 +78,7 @@ async fn selected<'a>(
     context: &'a CouncilContext,
     question: &WeeklyQuestion,
 ) -> Result<Selection<'a>, ServiceError> {
-    catch_up(context, About::Council, Extent::Status).await?;
+    catch_up(context, DueWorkFor::Council, Extent::Status).await?;
     let has_closed = question.since.unwrap_or(question.window.as_of) < context.services.today();
     Selection::of(context, question, has_closed).await
 }
@@ -122,15 +122,15 @@ pub async fn weekly_after(
     context: &CouncilContext,
     question: WeeklyQuestion,
     references: &References,
-    carried: Carried<'_>,
+    carried: CarriedFromLastReport<'_>,
 ) -> Result<Weekly, ServiceError> {
-    catch_up(context, About::Council, Extent::Status).await?;
+    catch_up(context, DueWorkFor::Council, Extent::Status).await?;
     let mut cases = Selection::of(context, &question, true).await?;
     let earlier = carried.earlier.iter().flat_map(|it| it.children.keys());
     cases.include(earlier.filter_map(|it| references.id(it)));
     cases.carried = Some(carried);
     let mut lists = lists(context, &cases, &question).await?;
-    lists.sight = Sight::whole();
+    lists.sight = StepVisibility::whole();
     lists.families = Families::load(context, &lists).await?;
     Ok(lists)
 }
@@ -185,7 +185,7 @@ async fn lists(
             && !context.council.has_tracking_day()
             && policy.rules_of(clause).any(|rule| rule.step.is_some())
     };
-    let sight = Sight::of(&context.caller, None);
+    let sight = StepVisibility::of(&context.caller, None);
     Ok(Weekly::new(window, since, parts, sight, policy.dictionary(), is_untracked_step))
 }
 

@@ -28,7 +28,7 @@ pub struct Snapshot {
     #[serde(default)]
     pub known_to: Option<NaiveDate>,
     /// The children who were in care or had a matter, by reference.
-    pub children: BTreeMap<String, Listed>,
+    pub children: BTreeMap<String, SnapshotChild>,
     /// Whether it has every child in care. One from a page, or from a workbook before version 1.2, has only the
     /// children with a matter.
     #[serde(skip)]
@@ -41,7 +41,7 @@ pub struct Snapshot {
 /// One child of a snapshot.
 #[derive(Clone, Default, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
-pub struct Listed {
+pub struct SnapshotChild {
     pub has_home: bool,
     pub matters: Vec<Matter>,
     /// `None` for a child who was not in care, and before version 1.2.
@@ -93,7 +93,10 @@ impl Snapshot {
         Self { on, known_to: None, children: BTreeMap::new(), has_all: false, figures: None }
     }
 
-    pub(super) fn of<'a>(on: NaiveDate, all: impl Iterator<Item = (&'a str, Listed)>) -> Self {
+    pub(super) fn of<'a>(
+        on: NaiveDate,
+        all: impl Iterator<Item = (&'a str, SnapshotChild)>,
+    ) -> Self {
         let (mut snapshot, mut figures) = (Self::empty(on), [0; 6]);
         for (reference, child) in all {
             figures.iter_mut().zip(child.counts).for_each(|(sum, it)| *sum += usize::from(it));
@@ -132,7 +135,7 @@ pub(super) fn counts_in(tracked: &Tracked, now: &Assessment) -> [bool; 6] {
     ]
 }
 
-impl Listed {
+impl SnapshotChild {
     pub(super) fn of(tracked: &Tracked, now: &Assessment) -> Self {
         let matter = |(topic, reason): (Topic, &Reason)| Matter {
             topic,

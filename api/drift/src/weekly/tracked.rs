@@ -5,8 +5,8 @@ use chrono::NaiveDate;
 use permanence_core::Finding;
 use permanence_core::care::EndReason;
 use permanence_core::weekly::{
-    Assessment, AssessmentPart, Basis, Outlook, Practice, Present, Progress, Reason, Stage, Wait,
-    WaitState, Window,
+    Assessment, AssessmentPart, Basis, Outlook, Practice, PresentCircumstances, Progress, Reason,
+    Stage, Wait, WaitState, Window,
 };
 use permanence_pages::timeline::Timeline;
 
@@ -107,7 +107,7 @@ impl Tracked {
     }
 
     /// The child's present circumstances; `None` unless the child is in care.
-    pub(crate) fn present(&self) -> Option<&Present> {
+    pub(crate) fn present(&self) -> Option<&PresentCircumstances> {
         self.progress.as_ref().map(|it| &it.present)
     }
 

@@ -10,7 +10,7 @@ use chrono::NaiveDate;
 use permanence_cases::facts::complete::Source;
 use permanence_cases::facts::sheet::Sheet;
 use permanence_cases::syncs::is_quiet;
-use permanence_core::care::Teller;
+use permanence_core::care::FactSource;
 use permanence_core::code::{camel, snake};
 use permanence_core::contract::fact;
 use permanence_core::evaluation::Question;
@@ -61,7 +61,11 @@ impl SourceReach {
     pub(super) fn of(sheet: &Sheet<'_>) -> Self {
         let mut listed = sheet.child.listed.iter().flat_map(|list| &list.facts);
         let is_in_returns_only = sheet.child.listed.is_empty()
-            && sheet.child.events.iter().all(|it| Teller::of(&it.source) == Teller::Ssda903);
+            && sheet
+                .child
+                .events
+                .iter()
+                .all(|it| FactSource::of(&it.source) == FactSource::Ssda903);
         let has_breaks = sheet.value(fact::SHORT_BREAKS_STARTED_ON).is_some()
             || sheet.value("legal_status").is_some_and(|it| it == "short_breaks");
         let is_from_files = sheet.complete.episodes.source == Source::Files;

@@ -4,7 +4,7 @@
 //! plans are only counted as not checked.
 
 use chrono::NaiveDate;
-use permanence_core::care::{Teller, Timeline};
+use permanence_core::care::{FactSource, Timeline};
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
 use permanence_core::contract::record::RecordKind;
@@ -23,9 +23,9 @@ pub(super) fn earliest_day(timeline: &Timeline) -> Option<NaiveDate> {
     let first = plan.entries.first().filter(|_| plan.is_undated() && plan.ended_on.is_none())?;
     match first.by {
         // An SSD extract has the date on which the plan's row starts.
-        Teller::Ssd => Some(first.on),
+        FactSource::Ssd => Some(first.on),
         // Annex A has only the date of the list, so use the earliest day that the other records allow.
-        Teller::AnnexA => {
+        FactSource::AnnexA => {
             let changed_on = earlier.last().and_then(|it| it.ended_on).filter(|on| *on < first.on);
             let after_none = first.none_until.and_then(|on| on.succ_opt());
             changed_on.max(after_none).max(Some(time.started_on))

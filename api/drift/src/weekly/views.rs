@@ -23,7 +23,7 @@ use super::lists::{ListKind, Row, Weekly};
 use super::meeting::RowChoice;
 use super::notes::Note;
 use super::words::{Basis, plan};
-use crate::steps::sight::Sight;
+use crate::steps::sight::StepVisibility;
 use crate::steps::views::NextStep;
 use crate::steps::{ChosenStep, UNLISTED_PLACEMENT};
 
@@ -248,7 +248,7 @@ impl OverdueReason {
     #[must_use]
     pub fn without_finding(
         child: &Entry,
-        sight: &Sight,
+        sight: &StepVisibility,
         as_of: NaiveDate,
         policy: &Policy,
     ) -> Vec<Self> {
@@ -269,7 +269,7 @@ impl OverdueReason {
     pub(super) fn of(
         child: &Entry,
         reason: &Reason,
-        sight: &Sight,
+        sight: &StepVisibility,
         as_of: NaiveDate,
         policy: &Policy,
     ) -> Self {

@@ -10,7 +10,7 @@ use permanence_http::values::number;
 use permanence_http::{
     About, Discloses, Disclosure, Heading, Overview, Page, Permissions, Restrict, Spreadsheet,
 };
-use permanence_panel::tasks::requests::News;
+use permanence_panel::tasks::requests::AnsweredRequests;
 use permanence_store::ids::CaseId;
 use serde_json::json;
 use utoipa::openapi::RefOr;
@@ -56,7 +56,7 @@ impl WeeklyAnswer {
         mut page: Page<OverdueChild>,
         lists: &Weekly,
         order: &str,
-        news: Option<News>,
+        news: Option<AnsweredRequests>,
     ) -> Self {
         let summary = OverdueSummary {
             order: order.to_owned(),

@@ -9,7 +9,7 @@ use permanence_core::weekly::{Basis, Practice, Reason};
 use super::gravity::BY_GRAVITY;
 use super::lists::{Entry, ListKind};
 use super::views::OverdueReason;
-use crate::steps::sight::Sight;
+use crate::steps::sight::StepVisibility;
 
 /// The reasons of a child that one step ends. The whole wait for a home is with the slow step that explains it.
 #[dto]
@@ -28,7 +28,7 @@ pub struct ChildStep {
 #[must_use]
 pub fn review_asked_by(
     child: &Entry,
-    sight: &Sight,
+    sight: &StepVisibility,
     as_of: NaiveDate,
     policy: &Policy,
 ) -> Option<NaiveDate> {
@@ -40,7 +40,12 @@ pub fn review_asked_by(
 impl ChildStep {
     /// The reasons of all lists, the gravest first.
     #[must_use]
-    pub fn all(child: &Entry, sight: &Sight, as_of: NaiveDate, policy: &Policy) -> Vec<Self> {
+    pub fn all(
+        child: &Entry,
+        sight: &StepVisibility,
+        as_of: NaiveDate,
+        policy: &Policy,
+    ) -> Vec<Self> {
         // As on the weekly page, the warning about a slow step explains the overall wait, and its next step serves
         // both.
         let slow = child.tracked.slow_step();

@@ -12,7 +12,7 @@ use uuid::Uuid;
 
 use super::changes::{Change, ChangeKind, Changes};
 use super::lists::{Entry, ListKind, Weekly};
-use super::snapshot::{FIGURES, Listed, counts_in};
+use super::snapshot::{FIGURES, SnapshotChild, counts_in};
 use super::views::title;
 use super::views_summary::StageCount;
 
@@ -27,7 +27,7 @@ const LISTS: [ListKind; 6] = [
 ];
 
 /// A child, with what the lists had about them on the earlier day.
-type OnTwoDays<'a> = (&'a Entry, Option<&'a Listed>);
+type OnTwoDays<'a> = (&'a Entry, Option<&'a SnapshotChild>);
 
 /// How the children within the caller's scope are doing; identifies no child.
 #[dto]

@@ -45,7 +45,7 @@ const WORKS_FOR: TimeDelta = TimeDelta::days(30);
 
 /// What became of the messages of a council.
 #[derive(Debug, Clone, Default, PartialEq, Eq)]
-pub struct Sent {
+pub struct MailTotals {
     pub accepted: usize,
     /// Messages that became a task for the administrator.
     pub refused: usize,
@@ -76,10 +76,13 @@ pub async fn send_forever(services: Services) {
 }
 
 /// Sends what is due now, without the pause after an outage. If another server is sending, it waits for that first.
-pub async fn send_due(services: &Services, council: &CouncilCode) -> Result<Sent, ServiceError> {
+pub async fn send_due(
+    services: &Services,
+    council: &CouncilCode,
+) -> Result<MailTotals, ServiceError> {
     match services.mail.is_on() {
         true => round(services, council, true).await,
-        false => Ok(Sent::default()),
+        false => Ok(MailTotals::default()),
     }
 }
 
@@ -87,7 +90,7 @@ async fn round(
     services: &Services,
     council: &CouncilCode,
     ignores_pause: bool,
-) -> Result<Sent, ServiceError> {
+) -> Result<MailTotals, ServiceError> {
     let mut mailer =
         Mailer::new(&services.mail).map_err(|cause| StoreError::unavailable(cause.to_string()))?;
     let context = services.context(Caller { operation: "sendMail", ..Caller::of_jobs(council) })?;
@@ -104,7 +107,7 @@ async fn round(
     };
     if !ignores_pause && state.paused_until.is_some_and(|until| until > Clock::System.now()) {
         round.release(state).await?;
-        return Ok(Sent { outage: Some("not_reached"), ..Sent::default() });
+        return Ok(MailTotals { outage: Some("not_reached"), ..MailTotals::default() });
     }
     let sent = round.send_all(&mut mailer).await;
     if let Ok(sent) = &sent {
@@ -140,9 +143,9 @@ impl Round {
         Ok(self.context.services.store.write(work).await?)
     }
 
-    async fn send_all(&self, mailer: &mut Mailer) -> Result<Sent, ServiceError> {
+    async fn send_all(&self, mailer: &mut Mailer) -> Result<MailTotals, ServiceError> {
         let due = mail::due(&self.context, &mailer.sender()).await?;
-        let (mut sent, mut is_down) = (Sent::default(), false);
+        let (mut sent, mut is_down) = (MailTotals::default(), false);
         // Finding the due messages can take longer than a claim lasts, so it is renewed.
         if self.claim().await?.is_none() {
             return Ok(sent);
@@ -195,7 +198,7 @@ impl Round {
     async fn settle_unclear(
         &self,
         refusals: Vec<(&Message, Delivery, Failure)>,
-        sent: &mut Sent,
+        sent: &mut MailTotals,
     ) -> Result<(), ServiceError> {
         let people: HashSet<_> = refusals.iter().map(|(message, ..)| message.person_id).collect();
         let is_address = sent.accepted > 0

@@ -12,7 +12,7 @@ use std::time::Duration;
 use chrono::TimeDelta;
 use permanence_core::CouncilCode;
 use permanence_service::access::hidden_cases;
-use permanence_service::access::readers::Ways;
+use permanence_service::access::readers::AcceptedAccess;
 use permanence_service::audit::service::is_shown;
 use permanence_service::{Caller, ServiceError, Services, Unit};
 use permanence_store::audit::record::AuditEvent;
@@ -188,8 +188,13 @@ impl Worker {
         let (due, head) = self.services.store.read(read).await?;
         if let Some(delivery) = due {
             let event = self.changes_after(council, delivery.event_seq - 1, 1).await?.pop();
-            let hidden =
-                hidden_cases(&self.services, council, &webhook.created_by, Ways::OF_SYSTEM).await?;
+            let hidden = hidden_cases(
+                &self.services,
+                council,
+                &webhook.created_by,
+                AcceptedAccess::OF_SYSTEM,
+            )
+            .await?;
             if event.as_ref().is_none_or(|event| is_shown(event, &hidden)) {
                 return Ok(event.map(|event| NextDelivery { event, delivery: Some(delivery) }));
             }
@@ -204,8 +209,13 @@ impl Worker {
             let is_last = i64::try_from(events.len()).is_ok_and(|count| count < EVENTS_AT_ONCE);
             let last = events.last().map(|event| event.seq);
             // The hidden cases are read after the events, so that a restriction among those events already applies.
-            let hidden =
-                hidden_cases(&self.services, council, &webhook.created_by, Ways::OF_SYSTEM).await?;
+            let hidden = hidden_cases(
+                &self.services,
+                council,
+                &webhook.created_by,
+                AcceptedAccess::OF_SYSTEM,
+            )
+            .await?;
             let wanted = |event: &AuditEvent| {
                 let kinds = &webhook.record_kinds;
                 is_shown(event, &hidden)

@@ -11,7 +11,7 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Map, Value, json};
 
 use super::{Batch, BatchOutput, Settings, Totals, parse};
-use crate::plugins::{Asked, Council, Councils, EvaluateError, QuestionError};
+use crate::plugins::{Council, Councils, EditionQuestion, EvaluateError, QuestionError};
 
 #[derive(Debug, Clone, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase", deny_unknown_fields)]
@@ -59,7 +59,7 @@ pub struct Checkpoints<'a> {
     pub statute: &'a BTreeMap<ClauseId, Map<String, Value>>,
 }
 
-type Line = Result<(Child, Asked), Problem>;
+type Line = Result<(Child, EditionQuestion), Problem>;
 
 /// Reason why a line has no result. It never contains submitted values.
 #[derive(Serialize)]
@@ -90,7 +90,7 @@ pub(super) fn judge(
     for council in councils.iter() {
         let lines =
             read.iter().enumerate().filter_map(|(at, line)| Some((at, line.as_ref().ok()?)));
-        let (of_council, asked): (Vec<usize>, Vec<&Asked>) = lines
+        let (of_council, asked): (Vec<usize>, Vec<&EditionQuestion>) = lines
             .filter(|(_, (child, _))| child.council == *council.code())
             .map(|(at, (_, asked))| (at, asked))
             .unzip();
@@ -161,7 +161,7 @@ fn read(councils: &Councils, settings: &Settings, line: &str) -> Line {
 fn ask(
     council: &Council,
     settings: &Settings,
-    asked: &[&Asked],
+    asked: &[&EditionQuestion],
 ) -> Vec<Result<[Answer; 2], EvaluateError>> {
     // Of the capability `exceptions`, only the findings are written, so nothing else of it is computed.
     let checkpoints = match settings.write {
@@ -170,7 +170,7 @@ fn ask(
     };
     let wanted =
         [(Capability::Exceptions, Extent::Findings), (Capability::Checkpoints, checkpoints)];
-    let both = |asked: &[&Asked]| council.evaluate_several_here(wanted, asked);
+    let both = |asked: &[&EditionQuestion]| council.evaluate_several_here(wanted, asked);
     match both(asked) {
         Ok(answers) => answers.into_iter().map(Ok).collect(),
         Err(EvaluateError::Refused { .. }) if asked.len() > 1 => asked

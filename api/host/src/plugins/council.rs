@@ -52,7 +52,7 @@ pub struct PluginIdentity {
 
 /// A validated question for an edition.
 #[derive(Debug, Clone, PartialEq, Eq)]
-pub struct Asked {
+pub struct EditionQuestion {
     pub edition: String,
     pub question: Question,
 }
@@ -181,7 +181,11 @@ impl Council {
     }
 
     /// Selects the edition for a request and validates its facts; `today` is used if the request has no date.
-    pub fn read(&self, request: &Request, today: NaiveDate) -> Result<Asked, QuestionError> {
+    pub fn read(
+        &self,
+        request: &Request,
+        today: NaiveDate,
+    ) -> Result<EditionQuestion, QuestionError> {
         let as_of = request.as_of.unwrap_or(today);
         let policy = match &request.edition {
             Some(edition) => self.policy.edition(edition),
@@ -190,7 +194,7 @@ impl Council {
         let policy = policy.ok_or(QuestionError::NoSuchEdition)?;
         let facts = Facts::read_asked(&request.facts, policy.dictionary(), as_of)
             .map_err(QuestionError::Facts)?;
-        Ok(Asked {
+        Ok(EditionQuestion {
             edition: policy.rulebook.edition.id.clone(),
             question: Question { as_of, facts },
         })
@@ -198,7 +202,7 @@ impl Council {
 
     /// Builds a question from stored facts and the council's settings, as of a date. If the configuration says from which day
     /// process steps are tracked, that day replaces the one in the facts.
-    pub fn ask(&self, as_of: NaiveDate, mut facts: Facts) -> Asked {
+    pub fn ask(&self, as_of: NaiveDate, mut facts: Facts) -> EditionQuestion {
         if let Some(day) = self.steps_tracked_from.get()
             && let Ok(name) = FactName::new(ProcessStep::TRACKED_FROM)
         {
@@ -220,13 +224,13 @@ impl Council {
             .policy
             .on(as_of)
             .map_or_else(String::new, |policy| policy.rulebook.edition.id.clone());
-        Asked { edition, question: Question { as_of, facts } }
+        EditionQuestion { edition, question: Question { as_of, facts } }
     }
 
     pub async fn evaluate(
         self: &Arc<Self>,
         capability: Capability,
-        asked: Asked,
+        asked: EditionQuestion,
     ) -> Result<Answer, EvaluateError> {
         let [answer] = self.evaluate_several([capability], asked).await?;
         Ok(answer)
@@ -236,7 +240,7 @@ impl Council {
     pub async fn evaluate_several<const N: usize>(
         self: &Arc<Self>,
         capabilities: [Capability; N],
-        asked: Asked,
+        asked: EditionQuestion,
     ) -> Result<[Answer; N], EvaluateError> {
         let wanted = capabilities.map(|capability| (capability, Extent::Whole));
         let mut answers = self.evaluate_all(wanted, vec![asked]).await?;
@@ -247,7 +251,7 @@ impl Council {
     pub async fn evaluate_batch(
         self: &Arc<Self>,
         capability: Capability,
-        asked: Vec<Asked>,
+        asked: Vec<EditionQuestion>,
     ) -> Result<Vec<Answer>, EvaluateError> {
         let wanted = [(capability, Extent::Whole)];
         let answers = self.evaluate_all(wanted, asked).await?;
@@ -258,7 +262,7 @@ impl Council {
     async fn evaluate_all<const N: usize>(
         self: &Arc<Self>,
         wanted: [(Capability, Extent); N],
-        asked: Vec<Asked>,
+        asked: Vec<EditionQuestion>,
     ) -> Result<Vec<[Answer; N]>, EvaluateError> {
         if asked.len() > MAX_INLINE_QUESTIONS {
             let council = Arc::clone(self);
@@ -279,7 +283,7 @@ impl Council {
     pub async fn evaluate_clause(
         self: &Arc<Self>,
         clause: &ClauseId,
-        asked: Asked,
+        asked: EditionQuestion,
     ) -> Result<Answer, EvaluateError> {
         let (council, clause) = (Arc::clone(self), clause.clone());
         off_the_async_threads(move || council.evaluate_clause_here(&clause, &asked)).await
@@ -289,7 +293,7 @@ impl Council {
     pub fn evaluate_clause_here(
         &self,
         clause: &ClauseId,
-        asked: &Asked,
+        asked: &EditionQuestion,
     ) -> Result<Answer, EvaluateError> {
         let policy = self.edition(&asked.edition)?;
         let capability = policy
@@ -307,7 +311,7 @@ impl Council {
     pub fn evaluate_here(
         &self,
         capability: Capability,
-        asked: &[impl Borrow<Asked>],
+        asked: &[impl Borrow<EditionQuestion>],
     ) -> Result<Vec<Answer>, EvaluateError> {
         let answers = self.evaluate_several_here([(capability, Extent::Whole)], asked)?;
         Ok(answers.into_iter().flatten().collect())
@@ -318,7 +322,7 @@ impl Council {
     pub fn evaluate_several_here<const N: usize>(
         &self,
         wanted: [(Capability, Extent); N],
-        asked: &[impl Borrow<Asked>],
+        asked: &[impl Borrow<EditionQuestion>],
     ) -> Result<Vec<[Answer; N]>, EvaluateError> {
         let capabilities = wanted.map(|(capability, _)| capability);
         let mut answers = Vec::with_capacity(asked.len());
@@ -336,11 +340,11 @@ impl Council {
     /// Divides questions into batches of one edition that a plugin accepts.
     fn batches<'a>(
         &self,
-        asked: &'a [impl Borrow<Asked>],
+        asked: &'a [impl Borrow<EditionQuestion>],
     ) -> Result<Vec<(&Policy, Vec<&'a Question>)>, EvaluateError> {
-        let asked: Vec<&Asked> = asked.iter().map(Borrow::borrow).collect();
+        let asked: Vec<&EditionQuestion> = asked.iter().map(Borrow::borrow).collect();
         let editions = asked.chunk_by(|one, other| one.edition == other.edition);
-        let batch = |asked: &[&'a Asked]| {
+        let batch = |asked: &[&'a EditionQuestion]| {
             let policy = self.edition(&asked.first().ok_or(EvaluateError::ServerFault)?.edition)?;
             Ok((policy, asked.iter().map(|it| &it.question).collect()))
         };

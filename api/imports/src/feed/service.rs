@@ -4,7 +4,7 @@
 //! It thereby becomes part of the coverage that every list reads, and can be undone like any import.
 
 use chrono::NaiveDate;
-use permanence_core::care::Teller;
+use permanence_core::care::FactSource;
 use permanence_returns::format::Table;
 use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::StoreError;
@@ -41,7 +41,8 @@ pub(super) async fn end(
         }
         let systems = source_days(unit.tx, unit.council).await?.systems;
         let mut coverage = import_coverage(unit.tx, unit.council).await?;
-        let is_ssd = |name: &str| Table::named(name).is_some_and(|it| it.source() == Teller::Ssd);
+        let is_ssd =
+            |name: &str| Table::named(name).is_some_and(|it| it.source() == FactSource::Ssd);
         let of_ssd = coverage.tables.iter().filter(|(name, _)| is_ssd(name)).map(|(_, it)| it.to);
         let last_day = systems.into_iter().filter_map(|(_, day)| day).chain(of_ssd).max();
         if last_day <= coverage.feed_ends_on {

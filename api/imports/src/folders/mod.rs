@@ -30,7 +30,7 @@ use self::expiry::expire;
 use self::files::{DONE, Marker, ScannedFile};
 use self::report::{REPORT, Report};
 use crate::record::ImportStatus;
-use crate::service::{self, Arriving};
+use crate::service::{self, IncomingUpload};
 use crate::tables::mapping::parse_json;
 
 const LOG_TARGET: &str = "permanence_api::imports::folders";
@@ -163,7 +163,7 @@ impl WatchedFolder {
     async fn import(&mut self, services: &Services, caller: &Caller) -> Result<(), ServiceError> {
         // Without this folder the import could get no report.
         fs::create_dir_all(self.path.join(DONE)).map_err(StoreError::from)?;
-        let mut arriving = Arriving::begin(services, caller)?;
+        let mut arriving = IncomingUpload::begin(services, caller)?;
         let new_id = arriving.id;
         // Identical files are imported again: the earlier ones were deleted, so their sender cannot tell that these are a repeat.
         (arriving.declared, arriving.again) = (self.declared, true);
@@ -171,8 +171,15 @@ impl WatchedFolder {
         let sent = send(&self.path, &self.seen, &mut arriving).await;
         let made = async {
             let (arriving, hash) = arriving.unless_failed(sent).await?;
-            service::create_of(services, caller, arriving, hash, is_dry, Idempotent::unkeyed())
-                .await
+            service::create_from_upload(
+                services,
+                caller,
+                arriving,
+                hash,
+                is_dry,
+                Idempotent::unkeyed(),
+            )
+            .await
         };
         let (id, faults) = match made.await {
             Ok(Creation::New(import)) => (import.id, None),
@@ -231,7 +238,7 @@ impl WatchedFolder {
 async fn send(
     base: &Path,
     files: &[ScannedFile],
-    arriving: &mut Arriving,
+    arriving: &mut IncomingUpload,
 ) -> Result<String, ServiceError> {
     let mut chunk = vec![0; CHUNK];
     for file in files {

@@ -7,7 +7,7 @@ use permanence_cases::imported::IMPORT_UNDONE;
 use permanence_cases::record::CaseStatus;
 use permanence_core::Code;
 use permanence_panel::people::record::Person;
-use permanence_panel::tasks::own::{OwnAction, assign, is_own};
+use permanence_panel::tasks::own::{StandaloneTask, assign, is_own};
 use permanence_panel::tasks::record::{Task, TaskState};
 use permanence_panel::tasks::store::NO_DAY;
 use permanence_returns::format::Table;
@@ -187,7 +187,7 @@ fn created(
         }
         _ => {}
     }
-    let task = OwnAction {
+    let task = StandaloneTask {
         about_booking: None,
         description: new.description.clone(),
         responsible_role: new.responsible_role.clone(),

@@ -1,7 +1,7 @@
 //! Applies a mapping to a return or list that has non-standard headings or values.
 //! Each row is rewritten into the standard form, and `permanence-returns` then reads it as usual.
 
-use permanence_core::care::Teller;
+use permanence_core::care::FactSource;
 use permanence_returns::format::{Format, Table};
 use permanence_returns::plain::Translation;
 
@@ -11,7 +11,7 @@ use super::sheet_tables::positions_of;
 /// The tables of returns and lists that come as sheets.
 pub fn tables() -> impl Iterator<Item = Table> {
     let tables = Table::ALL.iter().copied();
-    tables.filter(|table| Format::get().is_kept(*table) && table.source() != Teller::CscApi)
+    tables.filter(|table| Format::get().is_kept(*table) && table.source() != FactSource::CscApi)
 }
 
 /// The name of a column, from any of its known headings.

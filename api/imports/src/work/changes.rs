@@ -23,7 +23,7 @@ use permanence_cases::record::{Case, CaseStatus};
 use permanence_cases::retention::sealing::seal_in_txn;
 use permanence_cases::store::{case_create_all_in_txn, case_update_all_in_txn};
 use permanence_core::CouncilCode;
-use permanence_core::care::{CareState, Coverage, SourceState, Teller};
+use permanence_core::care::{CareState, Coverage, FactSource, SourceState};
 use permanence_core::case::Reopening;
 use permanence_returns::format::Table;
 use permanence_returns::report::{Action, Rule};
@@ -110,7 +110,7 @@ impl Changes {
     /// Whether these changes include care history from a return or list, as opposed to only staff, facts or decisions.
     pub(super) fn has_care_records(&self) -> bool {
         let mut events = self.new_events.iter().chain(&self.changed_events);
-        !self.listed.is_empty() || events.any(|it| Teller::of(&it.source).is_import())
+        !self.listed.is_empty() || events.any(|it| FactSource::of(&it.source).is_import())
     }
 
     /// Compares a child with the stored records.
@@ -292,7 +292,7 @@ impl CaseUpdate<'_> {
         let latest =
             episodes.iter().filter_map(|(_, all)| all.last()?.source.years.last().copied()).max();
         let (imported, known_to) = (&mut details.imported, known_to(&source_states));
-        let is_named = Teller::ALL.into_iter().any(|source| self.child.is_in(source));
+        let is_named = FactSource::ALL.into_iter().any(|source| self.child.is_in(source));
         // A sync counts as stopped for a child only if the files have that child and are clearly newer.
         for (system, sent) in imported.synced.iter_mut().filter(|_| is_named) {
             let days = known_to.zip(self.stored.sync_days.get(system));
@@ -339,7 +339,8 @@ impl CaseUpdate<'_> {
         // A missing child is usually not reported if the case is closed: lists drop children who have left, and a user who closed a case knows why.
         let (is_open, by_user) = (self.case.status == CaseStatus::Open, self.is_closed_by_user());
         issues.retain(|issue| {
-            let is_of_return = issue.table.is_some_and(|table| table.source() == Teller::Ssda903);
+            let is_of_return =
+                issue.table.is_some_and(|table| table.source() == FactSource::Ssda903);
             let is_absence = matches!(issue.rule, Rule::ChildAbsent | Rule::EpisodeNotContinued);
             !is_absence || is_open || (is_of_return && !by_user)
         });

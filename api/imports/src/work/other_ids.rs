@@ -5,7 +5,7 @@ use std::collections::HashMap;
 
 use permanence_cases::imported::{Imported, details_of};
 use permanence_cases::merged::duplicates;
-use permanence_core::care::Teller;
+use permanence_core::care::FactSource;
 use permanence_returns::report::{Action, Rule};
 use permanence_returns::{Child, reference_key};
 use permanence_store::StoreError;
@@ -55,7 +55,7 @@ impl OtherIds {
                     || child.ssd_ids.iter().flatten().find(is_free).filter(|_| child.opens_case);
                 by_person_id.filter(is_free).or(by_reference).or_else(own)
             }
-            None if child.is_in(Teller::Ssd) => by_person_id.or(by_reference),
+            None if child.is_in(FactSource::Ssd) => by_person_id.or(by_reference),
             None => by_reference.or(by_person_id),
         }
     }
@@ -66,8 +66,8 @@ impl CaseUpdate<'_> {
     pub(super) fn identify(&mut self, may_rename: bool) -> Result<(), StoreError> {
         let (child, [person, legacy]) = (self.child, &self.child.ssd_ids);
         let may_rename = may_rename
-            && Teller::of(&self.case.source) == Teller::Ssd
-            && [Teller::Ssda903, Teller::AnnexA].into_iter().any(|it| child.is_in(it));
+            && FactSource::of(&self.case.source) == FactSource::Ssd
+            && [FactSource::Ssda903, FactSource::AnnexA].into_iter().any(|it| child.is_in(it));
         if !may_rename && legacy.is_none() {
             return Ok(());
         }

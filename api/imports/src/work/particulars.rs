@@ -6,7 +6,7 @@ mod open_rows;
 
 use chrono::NaiveDate;
 use permanence_cases::imported::{IMPORT_UNDONE, Imported, is_imported};
-use permanence_core::care::{ADULT_AGE, CollectionYear, Teller};
+use permanence_core::care::{ADULT_AGE, CollectionYear, FactSource};
 use permanence_returns::report::{Action, Rule};
 use serde_json::{Value, json};
 
@@ -76,7 +76,7 @@ impl CaseUpdate<'_> {
         // Other sources change the date of birth only in cases that they created, and only while no return has the child.
         let is_own = child.history.date_of_birth.is_some()
             || is_complete
-            || (latest.is_none() && child.source() == Teller::of(&self.case.source))
+            || (latest.is_none() && child.source() == FactSource::of(&self.case.source))
             || self.case.closed_reason.as_deref() == Some(IMPORT_UNDONE);
         let may_change = is_imported(&self.case) && is_latest;
         let follows = |member| may_change && !imported.is_synced(member);

@@ -10,7 +10,7 @@ use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::care_events::repeats::is_near;
 use permanence_cases::imported::details_of;
 use permanence_core::care::{
-    CareHistory, CodedValue as _, Coverage, Episode, EpisodeStart, Placement, Teller,
+    CareHistory, CodedValue as _, Coverage, Episode, EpisodeStart, FactSource, Placement,
 };
 use permanence_returns::report::{Action, Rule};
 use permanence_service::ServiceError;
@@ -25,7 +25,7 @@ impl CaseUpdate<'_> {
     /// Returns its episodes, with users' corrections applied.
     pub fn events(
         &mut self,
-        source: Teller,
+        source: FactSource,
         after: &CareHistory,
     ) -> Result<Vec<Episode>, ServiceError> {
         let (code, stored) = (source.as_str(), self.stored);
@@ -108,7 +108,7 @@ impl CaseUpdate<'_> {
 
     pub(super) fn renew(
         &mut self,
-        source: Teller,
+        source: FactSource,
         event: &CareEvent,
         mut draft: EventDraft,
     ) -> Result<CareEvent, ServiceError> {
@@ -165,7 +165,7 @@ impl CaseUpdate<'_> {
     /// Withdraws an event that the source has stopped sending, unless a user has corrected it.
     pub(super) fn withdraw(
         &mut self,
-        source: Teller,
+        source: FactSource,
         event: &CareEvent,
         standing: &mut Vec<CareEvent>,
     ) -> Result<(), ServiceError> {
@@ -201,8 +201,8 @@ impl CaseUpdate<'_> {
         self.write(noted)
     }
 
-    fn differs(&mut self, source: Teller, event: &CareEvent, name: &str) {
-        if source == Teller::Api || self.child.is_in(source) {
+    fn differs(&mut self, source: FactSource, event: &CareEvent, name: &str) {
+        if source == FactSource::Api || self.child.is_in(source) {
             let member = format!("{}.{name}", event.kind);
             self.line(Rule::CorrectionKept, Action::ValueNotUsed, Some(&member));
         }

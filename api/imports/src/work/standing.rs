@@ -14,7 +14,7 @@ use permanence_cases::imported::{
 };
 use permanence_cases::record::CaseStatus;
 use permanence_core::care::{
-    ADULT_AGE, CareHistory, CareState, Doubt, Episode, Evidence, SourceState, Teller,
+    ADULT_AGE, CareHistory, CareState, Doubt, Episode, Evidence, FactSource, SourceState,
 };
 use permanence_core::contract::fact;
 use permanence_returns::Behind;
@@ -39,7 +39,7 @@ impl CaseUpdate<'_> {
     /// An episode that starts in the future counts as started.
     pub(super) fn by_episodes(
         &self,
-        source: Teller,
+        source: FactSource,
         episodes: &[Episode],
         behind: &Behind,
     ) -> Option<SourceState> {
@@ -52,7 +52,7 @@ impl CaseUpdate<'_> {
         let table = Table::Episodes.in_source(source).unwrap_or(Table::Episodes);
         let data_to = match last.source.years.last() {
             Some(year) => behind.coverage(council).known_to(*year),
-            None if source == Teller::Api => self.context.today,
+            None if source == FactSource::Api => self.context.today,
             None => {
                 let written = last.source.known_on.unwrap_or(last.started_on);
                 behind.known_on(table.name(), written, council)
@@ -111,28 +111,28 @@ impl CaseUpdate<'_> {
             let changed = changed.clone();
             move |event| changed.clone().all(|it| it.id != event.id)
         });
-        unchanged.chain(changed).chain(new).filter(|it| Teller::of(&it.source).is_import())
+        unchanged.chain(changed).chain(new).filter(|it| FactSource::of(&it.source).is_import())
     }
 
     /// Records which sources had a refused row that may be a later episode, so that the case is not closed too early.
     /// The mark lasts until that source is imported again.
     pub(super) fn note_refused_rows(
         &self,
-        episodes: &[(Teller, Vec<Episode>)],
+        episodes: &[(FactSource, Vec<Episode>)],
         sources: &[SourceState],
         imported: &mut Imported,
     ) {
         let (refresh, today) = (&self.context.refresh, self.context.today);
-        for source in Teller::ALL.into_iter().filter(|it| it.is_import()) {
+        for source in FactSource::ALL.into_iter().filter(|it| it.is_import()) {
             let last =
                 episodes.iter().find(|(by, _)| *by == source).and_then(|(_, all)| all.last());
             let (table, to) = match source {
-                Teller::Ssda903 => {
+                FactSource::Ssda903 => {
                     let covered = refresh.after.last_run(&refresh.after.episodes, NaiveDate::MAX);
                     let ended_on = last.and_then(|it| it.ended_on);
                     (Some(Table::Episodes), covered.map(|it| it.to).max(ended_on).unwrap_or(today))
                 }
-                Teller::AnnexA => (Some(Table::AnnexAList8), today),
+                FactSource::AnnexA => (Some(Table::AnnexAList8), today),
                 _ => (Table::Episodes.in_source(source), today),
             };
             if table.is_some_and(|table| self.child.may_have_episode_after(table, last)) {
@@ -142,7 +142,7 @@ impl CaseUpdate<'_> {
                 imported.refused.extend((!is_noted).then_some((source, to)));
                 imported.has_refused_row = false;
             } else if self.child.is_in(source)
-                || (source == Teller::Ssda903 && refresh.has_episodes())
+                || (source == FactSource::Ssda903 && refresh.has_episodes())
             {
                 imported.refused.remove(&source);
                 imported.has_refused_row = false;
@@ -243,7 +243,7 @@ impl CaseUpdate<'_> {
     /// Closes the case of an adult who is only in a return's header, once the return's episodes show that they have none.
     pub(super) fn settle_care_leaver(&mut self) {
         if self.case.status == CaseStatus::Open
-            && Teller::of(&self.case.source) == Teller::Ssda903
+            && FactSource::of(&self.case.source) == FactSource::Ssda903
             && self.context.refresh.has_episodes()
             && !self.child.opens_case
             && !self.child.may_have_episode_after(Table::Episodes, None)

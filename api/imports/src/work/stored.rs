@@ -15,7 +15,7 @@ use permanence_cases::record::Case;
 use permanence_cases::store::{CaseCursor, CaseFilter, CasePage, CaseSort, case_list};
 use permanence_cases::store_synced::{SyncDays, sync_days};
 use permanence_core::CouncilCode;
-use permanence_core::care::{CareHistory, Coverage, Teller};
+use permanence_core::care::{CareHistory, Coverage, FactSource};
 use permanence_core::contract::fact;
 use permanence_returns::Identity;
 use permanence_service::Services;
@@ -31,7 +31,8 @@ use crate::undo::service::by_case;
 const LOG_TARGET: &str = "permanence_api::imports::work::stored";
 
 /// The sources whose records are stored as care events.
-pub(super) const SOURCES: [Teller; 3] = [Teller::Ssda903, Teller::Ssd, Teller::CscApi];
+pub(super) const SOURCES: [FactSource; 3] =
+    [FactSource::Ssda903, FactSource::Ssd, FactSource::CscApi];
 /// Number of cases read at a time.
 const CASES_AT_ONCE: i64 = 500;
 
@@ -49,7 +50,7 @@ pub(crate) struct StoredRecords {
 
 impl StoredRecords {
     /// The history as one source gave it, without the corrections of users.
-    pub(super) fn history(&self, source: Teller) -> CareHistory {
+    pub(super) fn history(&self, source: FactSource) -> CareHistory {
         let own = self.events.iter().filter(|event| event.source == source.as_str());
         let own = own.filter(|event| !self.of_duplicates.contains(&event.id.untyped()));
         let imported =
@@ -81,7 +82,7 @@ impl StoredRecords {
         for event in self.events.iter().filter(|it| it.kind == EPISODE && it.withdrawn_on.is_none())
         {
             let days = [event.started_on, event.ended_on].into_iter().flatten();
-            identity.days.extend(days.map(|day| (Teller::of(&event.source), day)));
+            identity.days.extend(days.map(|day| (FactSource::of(&event.source), day)));
             identity.episode_ids.extend(row_id(&event.details).map(str::to_owned));
         }
         for list in &self.lists {

@@ -17,7 +17,7 @@ use super::pace::Pace;
 use super::restrictions::rule_in_txn;
 use crate::progress::{Checkpoint, Progress};
 use crate::record::{Import, ImportStatus};
-use crate::report::{Line, Places};
+use crate::report::{IssuePositions, Line};
 use crate::store::import_update_in_txn;
 use crate::store_issues::{import_issues_add_in_txn, import_issues_remove_in_txn};
 use crate::store_work::import_touch_in_txn;
@@ -45,7 +45,7 @@ pub(crate) struct Writer<'a> {
     pub(crate) held_because: Option<String>,
     /// Whether storing children sets the council's first day of use, if it has none yet.
     pub(crate) gives_first_day: bool,
-    places: Places,
+    places: IssuePositions,
     statistics_at: u32,
 }
 
@@ -57,7 +57,7 @@ impl<'a> Writer<'a> {
             council,
             held_because: progress.verdict.as_ref().and_then(|it| it.held_because.clone()),
             progress,
-            places: Places::of(import.files.iter().map(|file| file.name.as_str())),
+            places: IssuePositions::of(import.files.iter().map(|file| file.name.as_str())),
             pace: match services.store.is_temporary() {
                 true => Pace::fixed(MAX_CHILDREN),
                 false => Pace::new(MAX_CHILDREN),

@@ -24,7 +24,7 @@ use super::typed_names::{guests_without_child, name_apologies, name_guest};
 use super::warnings::{SittingList, present_and_absent, warnings};
 use crate::bookings::record::Booking;
 use crate::bookings::store::booking_list_of_sitting;
-use crate::due_work::{About, Extent, catch_up};
+use crate::due_work::{DueWorkFor, Extent, catch_up};
 use crate::members::record::MemberFilter;
 use crate::members::store::{panel_member_get, panel_member_list};
 use crate::members::warnings::stop_on;
@@ -138,7 +138,7 @@ pub(crate) async fn record(
     takes_attendance(&before)?;
     check(context, &before, &list)?;
     let now = context.services.now();
-    catch_up(context, About::Sitting(id), Extent::Status).await?;
+    catch_up(context, DueWorkFor::Sitting(id), Extent::Status).await?;
     let mut attendance: Vec<Attendance> =
         list.present.iter().map(|one| entry(one, id, now)).collect();
     for (entry, name) in attendance.iter_mut().zip(options.guest_names) {
@@ -338,7 +338,7 @@ pub async fn of_sitting(
     id: SittingId,
 ) -> Result<SittingAttendance, ServiceError> {
     let sitting = sitting(context, id).await?;
-    catch_up(context, About::Sitting(id), Extent::Status).await?;
+    catch_up(context, DueWorkFor::Sitting(id), Extent::Status).await?;
     let read = context.read(async |conn, council| {
         let attendance = attendance_list_of_sitting(conn, council, id).await?;
         Ok((attendance, booking_list_of_sitting(conn, council, id).await?))

@@ -9,7 +9,7 @@ use permanence_store::ids::BookingId;
 use super::item::Item;
 use super::moves::{Target, change_in_txn, target};
 use super::record::Booking;
-use super::service::{Judged, judged, load};
+use super::service::{AssessedItem, judged, load};
 
 pub type Adjournment = panel::Adjournment<RecordIds>;
 
@@ -25,7 +25,7 @@ pub async fn adjourn(
     reason: String,
     heard: Option<String>,
     for_siblings: bool,
-) -> Result<Judged, ServiceError> {
+) -> Result<AssessedItem, ServiceError> {
     let item = load(context, id).await?;
     super::offers::has_begun(item.sitting.held_on, context.services.today())?;
     if !admits(item.booking.version) {

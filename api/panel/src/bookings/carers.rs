@@ -22,7 +22,7 @@ use serde_json::{Value, json};
 use super::additions::unchanged_in_txn;
 use super::item::Item;
 use super::record::{Booking, BookingStatus, is_about_carers, is_match};
-use super::service::{Judged, judged, load};
+use super::service::{AssessedItem, judged, load};
 use crate::people::names::Names;
 use crate::people::record::{Person, PersonFilter, PersonKind};
 use crate::people::store::{person_list, person_list_known};
@@ -252,7 +252,7 @@ pub(super) async fn set(
     id: BookingId,
     admits: Admits,
     sent: &[String],
-) -> Result<Judged, ServiceError> {
+) -> Result<AssessedItem, ServiceError> {
     let (item, today) = (load(context, id).await?, context.services.today());
     if !admits(item.booking.version) {
         return Err(ServiceError::Stale);

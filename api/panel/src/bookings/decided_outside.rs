@@ -2,7 +2,7 @@
 //! The booking gets a finding, and staff choose whether the panel still hears it.
 
 use chrono::NaiveDate;
-use permanence_cases::facts::stated::Stated;
+use permanence_cases::facts::stated::PanelOrFormRecord;
 use permanence_core::contract::code::RATIFY;
 use permanence_core::rulebook::Policy;
 use permanence_core::weekly::long_date;
@@ -17,7 +17,7 @@ impl Item {
     pub(crate) fn decided_outside_on(&self, policy: &Policy) -> Option<NaiveDate> {
         let booking = Some(&self.booking).filter(|it| it.is_active())?;
         let days = self.child.stated.iter().filter_map(|stated| match stated {
-            Stated::Decision(it) if it.outside_panel && !it.history => {
+            PanelOrFormRecord::Decision(it) if it.outside_panel && !it.history => {
                 let is_later =
                     it.brief.decided_on >= booking.booked_on && it.at >= booking.created_at;
                 let is_own = it.request_type.as_ref() == Some(&booking.request_type);

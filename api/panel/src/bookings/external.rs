@@ -10,14 +10,17 @@ use permanence_service::{Admits, CouncilContext, ServiceError};
 use super::carers;
 use super::moves::move_to;
 use super::record::Booking;
-use super::service::{BookingOptions, Judged, NewBooking, create, get, load_as_stored};
+use super::service::{AssessedItem, BookingOptions, NewBooking, create, get, load_as_stored};
 use crate::sittings::places::SittingPlace;
 
 /// Reads a booking by its id in another system.
 ///
 /// # Errors
 /// [`ServiceError::NotFound`] if there is none, or its case is outside the caller's scope.
-pub async fn get_by(context: &CouncilContext, key: &ExternalRef) -> Result<Judged, ServiceError> {
+pub async fn get_by(
+    context: &CouncilContext,
+    key: &ExternalRef,
+) -> Result<AssessedItem, ServiceError> {
     let id = find(&context.services, &context.caller, ReferredKind::Booking, key).await?;
     get(context, id.ok_or(ServiceError::NotFound)?, None).await
 }
@@ -33,7 +36,7 @@ pub(super) async fn put(
     admits: Option<Admits>,
     new: NewBooking,
     options: &BookingOptions,
-) -> Result<Judged, ServiceError> {
+) -> Result<AssessedItem, ServiceError> {
     let existing = async || visible(context, key).await;
     let update = async |booking, admits| update(context, key, booking, admits, &new, options).await;
     let create = async |once| {
@@ -57,7 +60,7 @@ async fn update(
     admits: Admits,
     new: &NewBooking,
     options: &BookingOptions,
-) -> Result<Judged, ServiceError> {
+) -> Result<AssessedItem, ServiceError> {
     for (pointer, is_same) in [
         ("/caseId", booking.case_id == new.case_id),
         ("/requestType", booking.request_type == new.request_type),

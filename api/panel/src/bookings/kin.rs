@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use chrono::NaiveDate;
 use permanence_cases::care_events::kinds::CareEventKind;
 use permanence_cases::facts::child::{Child, child_load};
-use permanence_core::care::Teller;
+use permanence_core::care::FactSource;
 use permanence_core::contract::fact;
 use permanence_core::rulebook::Policy;
 use permanence_service::{CouncilContext, ServiceError};
@@ -33,7 +33,7 @@ impl<'a> SiblingLinks<'a> {
         let group = sheet.as_ref().and_then(|it| it.value(fact::SIBLING_GROUP_ID)?.as_str());
         let is_from_tables = sheet.as_ref().is_some_and(|sheet| {
             let listed = sheet.settled.get(fact::SIBLING_GROUP_ID);
-            listed.is_some_and(|it| it.by == Teller::Ssd && it.told.value.as_str() == group)
+            listed.is_some_and(|it| it.by == FactSource::Ssd && it.sourced.value.as_str() == group)
         });
         let events = child.events.iter().filter(|it| it.kind == CareEventKind::Sibling.as_str());
         let events = events.filter(|it| !hides(it.id.untyped()));

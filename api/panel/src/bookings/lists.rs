@@ -24,7 +24,7 @@ use crate::attendance::record::Capacity;
 use crate::decisions::store_list::decision_ids_of_bookings;
 use crate::decisions::store_standing::{only_recommending, urgent_decisions};
 use crate::due_work::store::sitting_days;
-use crate::due_work::{About, Extent, catch_up};
+use crate::due_work::{DueWorkFor, Extent, catch_up};
 use crate::papers::record::{Paper, RECORD};
 use crate::people::names::{Names, attendee_names};
 use crate::posts::record::OnBehalf;
@@ -54,7 +54,7 @@ pub async fn list_dated(
     after: Option<BookingId>,
     limit: u16,
 ) -> Result<(Vec<DatedBooking>, Option<BookingId>), ServiceError> {
-    catch_up(context, About::Bookings(&filter), Extent::Status).await?;
+    catch_up(context, DueWorkFor::Bookings(&filter), Extent::Status).await?;
     list_as_stored(context, filter, after, limit).await
 }
 
@@ -128,7 +128,7 @@ pub async fn agenda(
     context: &CouncilContext,
     id: SittingId,
 ) -> Result<(Sitting, Vec<AgendaItem>), ServiceError> {
-    catch_up(context, About::Sitting(id), Extent::Status).await?;
+    catch_up(context, DueWorkFor::Sitting(id), Extent::Status).await?;
     let read = context.work().shown(async move |conn, caller, seal| {
         let council = &caller.council;
         let shared =

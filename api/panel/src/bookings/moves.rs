@@ -22,7 +22,7 @@ use super::additions::unchanged_in_txn;
 use super::continuation::CarriedRecords;
 use super::item::Item;
 use super::record::{Booking, BookingStatus, is_deferred_by_closure};
-use super::service::{Judged, admit, judged, load};
+use super::service::{AssessedItem, admit, judged, load};
 use super::{terms, warnings};
 use crate::sittings::free::{SittingSearch, rooms_after};
 use crate::sittings::places::{
@@ -54,7 +54,7 @@ pub async fn withdraw(
     id: BookingId,
     admits: Admits,
     reason: String,
-) -> Result<Judged, ServiceError> {
+) -> Result<AssessedItem, ServiceError> {
     let item = load(context, id).await?;
     refuse_only_named(&context.caller, &item.child.case, context.services.today())?;
     // Closing a case defers its booking.
@@ -80,7 +80,7 @@ pub async fn defer(
     id: BookingId,
     admits: Admits,
     reason: String,
-) -> Result<(Judged, Option<Target>), ServiceError> {
+) -> Result<(AssessedItem, Option<Target>), ServiceError> {
     let item = load(context, id).await?;
     let target = target(context, &item).await?;
     let noted = target.clone();
@@ -161,7 +161,7 @@ pub async fn move_to(
     to: SittingPlace,
     if_unusual: IfUnusual,
     reason: String,
-) -> Result<Judged, ServiceError> {
+) -> Result<AssessedItem, ServiceError> {
     let attempt =
         async || try_move(context, id, &admits, to.clone(), if_unusual, reason.clone()).await;
     retry_lost_place(&to, attempt).await
@@ -174,7 +174,7 @@ async fn try_move(
     mut to: SittingPlace,
     if_unusual: IfUnusual,
     reason: String,
-) -> Result<Judged, ServiceError> {
+) -> Result<AssessedItem, ServiceError> {
     let item = load(context, id).await?;
     if !admits(item.booking.version) {
         return Err(ServiceError::Stale);
@@ -274,7 +274,7 @@ pub(crate) async fn change(
     admits: Admits,
     why: String,
     change: impl FnOnce(&mut Booking) -> Result<(), ServiceError> + Clone + Send + 'static,
-) -> Result<Judged, ServiceError> {
+) -> Result<AssessedItem, ServiceError> {
     if !admits(item.booking.version) {
         return Err(ServiceError::Stale);
     }

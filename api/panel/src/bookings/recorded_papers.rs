@@ -5,7 +5,7 @@
 use std::borrow::Cow;
 
 use chrono::NaiveDate;
-use permanence_cases::facts::stated::{Named, Stated};
+use permanence_cases::facts::stated::{PanelOrFormRecord, RulebookRecord};
 use permanence_core::code::camel;
 use permanence_core::contract::record::{FIRST_SAVED_ON, RecordKind, day};
 use permanence_core::contract::{Papers, fact};
@@ -68,12 +68,12 @@ impl Item {
         let (dictionary, until) = (policy.dictionary(), as_of.min(self.sitting.held_on));
         let records = || {
             self.child.stated.iter().filter_map(move |stated| match stated {
-                Stated::Record(named) if first_day(named) <= until => Some(named),
+                PanelOrFormRecord::Record(named) if first_day(named) <= until => Some(named),
                 _ => None,
             })
         };
-        let member = |named: &Named, name: &str| named.record.get(name, dictionary, until);
-        let settles = |named: &&Named| {
+        let member = |named: &RulebookRecord, name: &str| named.record.get(name, dictionary, until);
+        let settles = |named: &&RulebookRecord| {
             named.record.kind == RecordKind::Decision
                 && member(named, fact::REQUEST_TYPE) == Some(json!(self.booking.request_type))
                 && member(named, "postponed") != Some(Value::Bool(true))
@@ -99,7 +99,7 @@ impl Item {
         Ok(papers)
     }
 
-    fn paper(&self, named: &Named, document: Code, approvals: Vec<Code>) -> Paper {
+    fn paper(&self, named: &RulebookRecord, document: Code, approvals: Vec<Code>) -> Paper {
         // The paper counts as received when the form was first saved, so that a correction does not make it late.
         let days_since = named.record.date - first_day(named);
         Paper {
@@ -120,6 +120,6 @@ impl Item {
     }
 }
 
-fn first_day(named: &Named) -> NaiveDate {
+fn first_day(named: &RulebookRecord) -> NaiveDate {
     named.record.members.get(&camel(FIRST_SAVED_ON)).and_then(day).unwrap_or(named.record.date)
 }

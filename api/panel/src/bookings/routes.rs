@@ -27,7 +27,7 @@ use super::views::BookingView;
 use super::views_summary::BookingSummary;
 use super::{lists, moves, service};
 use crate::offers::bookings::{BookingOffers, checks_of_new};
-use crate::papers::kept::Kept;
+use crate::papers::kept::PaperCutoff;
 use crate::people::names::Names;
 use crate::sittings::places::SittingPlace;
 use crate::unusual::IfUnusual;
@@ -310,7 +310,7 @@ async fn get_booking(
 ) -> Reply<Tagged<BookingView>> {
     let context = who.context()?;
     let mut judged = service::get(&context, path.booking_id.into(), query.as_of).await?;
-    let kept = Kept::of(&who.present_scope(), &judged.item);
+    let kept = PaperCutoff::of(&who.present_scope(), &judged.item);
     judged.item.papers = judged.item.papers.drain(..).filter_map(|it| kept.paper(it)).collect();
     BookingView::with_outcomes(&context, &judged).await
 }

@@ -75,12 +75,12 @@ pub(super) struct BookingOptions {
 
 /// An agenda item with the policy's assessment of it.
 #[derive(Debug, Clone)]
-pub struct Judged {
+pub struct AssessedItem {
     pub item: Item,
     pub judgement: Judgement,
 }
 
-impl Judged {
+impl AssessedItem {
     /// Replaces the booking with its latest stored state.
     #[must_use]
     pub fn with(mut self, booking: Booking) -> Self {
@@ -103,8 +103,8 @@ pub(super) async fn create(
     new: NewBooking,
     options: &BookingOptions,
     if_late: impl AsyncFn(Item) -> Result<(), ServiceError>,
-    once: Idempotent<Judged>,
-) -> Result<Creation<Judged>, ServiceError> {
+    once: Idempotent<AssessedItem>,
+) -> Result<Creation<AssessedItem>, ServiceError> {
     if options.same_carers == Some(true) && new.place.with.is_none() {
         let message = "`sameCarers` needs the booking of the brother or sister.";
         return Err(ServiceError::invalid("/withBookingId", "required", message));
@@ -118,8 +118,8 @@ async fn try_create(
     new: NewBooking,
     options: &BookingOptions,
     if_late: &impl AsyncFn(Item) -> Result<(), ServiceError>,
-    once: Idempotent<Judged>,
-) -> Result<Creation<Judged>, ServiceError> {
+    once: Idempotent<AssessedItem>,
+) -> Result<Creation<AssessedItem>, ServiceError> {
     let (work, today) = (context.work(), context.services.today());
     // Errors are returned only after the idempotency check: a repeated request must get its first response, even if the
     // slot has been taken since.
@@ -132,7 +132,7 @@ async fn try_create(
         Ok::<_, ServiceError>((judged, due, asked))
     };
     let planned = planned.await;
-    if let Ok((Judged { item, .. }, due, _)) = &planned
+    if let Ok((AssessedItem { item, .. }, due, _)) = &planned
         && (item.sitting.held_on <= today || due.removes())
     {
         let mut item = item.clone();
@@ -173,7 +173,7 @@ pub(super) async fn plan(
     new: NewBooking,
     options: &BookingOptions,
     now: DateTime<Utc>,
-) -> Result<(Judged, Due, Vec<Draft>), ServiceError> {
+) -> Result<(AssessedItem, Due, Vec<Draft>), ServiceError> {
     let today = context.services.today();
     let policy = context.policy(today)?;
     let loaded = load_for_place(context, new.case_id, &new.place);
@@ -299,7 +299,7 @@ pub(crate) async fn admit(
     others: Vec<Booking>,
     carried: CarriedRecords,
     calendar: Option<Calendar>,
-) -> Result<Judged, ServiceError> {
+) -> Result<AssessedItem, ServiceError> {
     let today = context.services.today();
     let policy = context.policy(today)?;
     let item = Item {
@@ -327,7 +327,7 @@ pub(crate) async fn admit(
             .map_err(|error| naming_other_panels(error, edition, panel, kind))?,
         None => allowed?,
     }
-    Ok(Judged { item, judgement })
+    Ok(AssessedItem { item, judgement })
 }
 
 /// Refuses a type of request that the rulebook does not list for the panel.
@@ -353,12 +353,12 @@ pub async fn get(
     context: &CouncilContext,
     id: BookingId,
     as_of: Option<NaiveDate>,
-) -> Result<Judged, ServiceError> {
+) -> Result<AssessedItem, ServiceError> {
     let (item, judgement) =
         settled_item_with_notices(context, unsealed(context, id).await?).await?;
     let today = context.services.today();
     match judgement.filter(|_| as_of.is_none_or(|day| day == today)) {
-        Some(judgement) => Ok(Judged { item, judgement }),
+        Some(judgement) => Ok(AssessedItem { item, judgement }),
         None => judged(context, item, as_of).await,
     }
 }
@@ -389,9 +389,9 @@ pub(crate) async fn judged(
     context: &CouncilContext,
     item: Item,
     as_of: Option<NaiveDate>,
-) -> Result<Judged, ServiceError> {
+) -> Result<AssessedItem, ServiceError> {
     let judgement = item.judge(context, as_of.unwrap_or_else(|| context.services.today())).await?;
-    Ok(Judged { item, judgement })
+    Ok(AssessedItem { item, judgement })
 }
 
 /// The error for a booking that a field of the request names, and that was not found.

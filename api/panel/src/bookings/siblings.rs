@@ -4,7 +4,7 @@
 
 use itertools::Itertools as _;
 use permanence_cases::disposed::text::{is_free, is_name};
-use permanence_cases::facts::stated::{Named, Stated};
+use permanence_cases::facts::stated::{PanelOrFormRecord, RulebookRecord};
 use permanence_cases::record::Case;
 use permanence_cases::store::{case_get, case_list_by_ids};
 use permanence_core::code::camel;
@@ -199,12 +199,12 @@ impl Item {
             });
             item.papers.extend(papers);
             let forms = sibling.child.records_of(RecordKind::Form);
-            let is_new = |record: &&Named| {
+            let is_new = |record: &&RulebookRecord| {
                 let mut own = item.child.records_of(RecordKind::Form);
                 form_of(record).is_some_and(is_shared)
                     && own.all(|own| form_of(own) != form_of(record) || own.at < record.at)
             };
-            let mut forms: Vec<Named> = forms.filter(is_new).cloned().collect();
+            let mut forms: Vec<RulebookRecord> = forms.filter(is_new).cloned().collect();
             // A restricted child's form counts as a paper, but none of its answers becomes another child's fact.
             for form in &mut forms {
                 form.record.members.retain(|name, value| {
@@ -213,13 +213,13 @@ impl Item {
                         || (!sibling.child.case.restricted && is_shared_answer(name, value))
                 });
             }
-            item.child.stated.extend(forms.into_iter().map(Stated::Record));
+            item.child.stated.extend(forms.into_iter().map(PanelOrFormRecord::Record));
         }
         Ok(Some(item))
     }
 }
 
-fn form_of(named: &Named) -> Option<&str> {
+fn form_of(named: &RulebookRecord) -> Option<&str> {
     named.record.members.get("form")?.as_str()
 }
 

@@ -19,7 +19,7 @@ use super::adjournment::Adjournment;
 use super::item::Item;
 use super::lists::DatedBooking;
 use super::moves::Target;
-use super::service::Judged;
+use super::service::AssessedItem;
 use super::views_checklist::{ChecklistEntryView, paper_forms};
 use super::views_forms::{keeping_form, of_booking};
 use super::views_summary::{BookingSummary, operations};
@@ -161,7 +161,7 @@ pub struct BookingView {
 }
 
 impl BookingView {
-    fn new(context: &CouncilContext, judged: &Judged) -> Self {
+    fn new(context: &CouncilContext, judged: &AssessedItem) -> Self {
         let (item, judgement) = (&judged.item, &judged.judgement);
         let target = item.booking.details.target.clone();
         let today = judgement.as_of;
@@ -226,10 +226,12 @@ impl BookingView {
         context: &CouncilContext,
         key: &Idempotency,
         checks: Arc<OnceLock<Checks>>,
-        create: impl AsyncFnOnce(Idempotent<Judged>) -> Result<Creation<Judged>, ServiceError>,
+        create: impl AsyncFnOnce(
+            Idempotent<AssessedItem>,
+        ) -> Result<Creation<AssessedItem>, ServiceError>,
     ) -> Reply<Created<Self>> {
         let own = context.clone();
-        let answer = move |judged: &Judged| {
+        let answer = move |judged: &AssessedItem| {
             let context = &own;
             let location = format!(
                 "/v1/councils/{}/bookings/{}",
@@ -248,14 +250,14 @@ impl BookingView {
     }
 
     /// The current state of the booking, with its version.
-    pub async fn tagged(context: &CouncilContext, judged: &Judged) -> Reply<Tagged<Self>> {
+    pub async fn tagged(context: &CouncilContext, judged: &AssessedItem) -> Reply<Tagged<Self>> {
         Ok(Tagged::computed(Self::checked(context, judged).await?, judged.item.booking.version))
     }
 
     /// As [`Self::tagged`], with the possible outcomes. They are computed only for a request that reads one booking.
     pub(super) async fn with_outcomes(
         context: &CouncilContext,
-        judged: &Judged,
+        judged: &AssessedItem,
     ) -> Reply<Tagged<Self>> {
         let (mut outcomes, offered) = Box::pin(outcomes_for_caller(context, &judged.item)).await?;
         for outcome in &mut outcomes {
@@ -273,7 +275,10 @@ impl BookingView {
         Ok(Tagged::computed(view, judged.item.booking.version))
     }
 
-    async fn checked(context: &CouncilContext, judged: &Judged) -> Result<Self, ServiceError> {
+    async fn checked(
+        context: &CouncilContext,
+        judged: &AssessedItem,
+    ) -> Result<Self, ServiceError> {
         let (item, case) = (&judged.item, Some(&judged.item.child.case));
         let checks = Box::pin(checks(context, item)).await;
         let view = Self::new(context, judged).with(paper_forms(context, judged)?, checks);

@@ -8,10 +8,10 @@ use permanence_service::{CouncilContext, ServiceError};
 use serde_json::{Map, Value};
 
 use super::judgement::ChecklistEntry;
-use super::service::Judged;
+use super::service::AssessedItem;
 
 /// A paper on the checklist.
-#[dto(from(entry: &ChecklistEntry, judged: &Judged))]
+#[dto(from(entry: &ChecklistEntry, judged: &AssessedItem))]
 pub struct ChecklistEntryView {
     /// Code of the paper; alternatives are joined by `|`.
     #[rule(len(1, 200))]
@@ -68,13 +68,13 @@ pub enum PaperStatus {
     Missing,
 }
 
-fn awaits(entry: &ChecklistEntry, judged: &Judged) -> Option<String> {
+fn awaits(entry: &ChecklistEntry, judged: &AssessedItem) -> Option<String> {
     let mut all = judged.judgement.awaited_approvals.iter();
     all.find(|(paper, _)| Papers::serves(paper, &entry.document)).map(|(_, post)| post.to_string())
 }
 
 /// Where the latest paper for an entry of the checklist is kept.
-fn kept_as(entry: &ChecklistEntry, judged: &Judged) -> Option<String> {
+fn kept_as(entry: &ChecklistEntry, judged: &AssessedItem) -> Option<String> {
     let mut papers = judged.judgement.papers().iter();
     let paper = papers.rfind(|paper| Papers::serves(&paper.document, &entry.document))?;
     Some(match paper.record() {
@@ -87,7 +87,7 @@ fn kept_as(entry: &ChecklistEntry, judged: &Judged) -> Option<String> {
 /// The form of each entry of the checklist.
 pub(super) fn paper_forms(
     context: &CouncilContext,
-    Judged { item, judgement }: &Judged,
+    AssessedItem { item, judgement }: &AssessedItem,
 ) -> Result<Map<String, Value>, ServiceError> {
     if judgement.checklist.is_empty() {
         return Ok(Map::new());

@@ -2,7 +2,7 @@
 //! They point out likely mistakes, and do not forbid the booking.
 
 use chrono::NaiveTime;
-use permanence_cases::facts::stated::Stated;
+use permanence_cases::facts::stated::PanelOrFormRecord;
 use permanence_cases::service::visible;
 use permanence_core::contract::record::RecordKind;
 use permanence_core::panel::places::overlaps;
@@ -50,7 +50,7 @@ async fn of_sitting(context: &CouncilContext, item: &Item) -> Result<Vec<Unusual
         })
     };
     for stated in &child.stated {
-        if let Stated::Booking(other) = stated
+        if let PanelOrFormRecord::Booking(other) = stated
             && other.id != booking.id
             && other.request_type == booking.request_type
             // A second booking on the same sitting is refused elsewhere, so it needs no warning.

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use chrono::{Months, NaiveDate};
 use permanence_core::{Code, CouncilCode};
 use permanence_service::access::hidden_cases;
-use permanence_service::access::readers::Ways;
+use permanence_service::access::readers::AcceptedAccess;
 use permanence_service::access::store_claims::claims_on_cases;
 use permanence_service::pages::cases_of;
 use permanence_service::{CouncilContext, ServiceError};
@@ -17,7 +17,7 @@ use super::entry::{Entry, calendar};
 use super::record::CalendarOf;
 use crate::bookings::record::{Booking, BookingFilter};
 use crate::bookings::store::booking_list;
-use crate::due_work::{About, Extent, catch_up};
+use crate::due_work::{DueWorkFor, Extent, catch_up};
 use crate::members::record::{MemberFilter, PanelMember};
 use crate::members::store::panel_member_list;
 use crate::people::record::Person;
@@ -70,12 +70,14 @@ async fn of_person(
     let person = found.filter(|person| !person.has_left(today)).ok_or(ServiceError::NotFound)?;
     let reference = person.reference.clone().unwrap_or_default();
     // The user who created the calendar knows its address, so it shows only cases that both they and the person may see.
-    let mut hidden = hidden_cases(&context.services, council, &reference, Ways::ALL).await?;
+    let mut hidden =
+        hidden_cases(&context.services, council, &reference, AcceptedAccess::ALL).await?;
     hidden.extend(
-        hidden_cases(&context.services, council, &context.caller.actor.id, Ways::ALL).await?,
+        hidden_cases(&context.services, council, &context.caller.actor.id, AcceptedAccess::ALL)
+            .await?,
     );
     let scope = CaseScope { all: true, hidden, ..CaseScope::default() };
-    catch_up(context, About::Council, Extent::Status).await?;
+    catch_up(context, DueWorkFor::Council, Extent::Status).await?;
     let (work, of) = (context.work(), person.clone());
     let (terms, bookings, tasks) = work
         .list(async move |conn, caller| gather(conn, &caller.council, &of, &scope, today).await)

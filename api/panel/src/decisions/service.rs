@@ -32,7 +32,7 @@ use crate::bookings::item::Item;
 use crate::bookings::record::{Booking, BookingStatus};
 use crate::bookings::service::load;
 use crate::bookings::store::booking_get;
-use crate::due_work::{About, Extent, catch_up};
+use crate::due_work::{DueWorkFor, Extent, catch_up};
 use crate::sittings::record::SittingStatus;
 use crate::sittings::store::sitting_get;
 use crate::tasks::engine::add_in_txn;
@@ -348,7 +348,7 @@ pub(super) async fn get_settled(
     id: DecisionId,
 ) -> Result<DecisionWithTasks, ServiceError> {
     let case_id = get(context, id).await?.case.id;
-    catch_up(context, About::Case(case_id), Extent::Status).await?;
+    catch_up(context, DueWorkFor::Case(case_id), Extent::Status).await?;
     get(context, id).await
 }
 

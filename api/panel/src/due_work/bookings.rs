@@ -10,7 +10,7 @@ use permanence_store::ids::{BookingId, CaseId};
 use permanence_store::{CaseScope, StoreError};
 
 use super::memory::{PerCase, is_final, keep_final};
-use super::{Done, Extent, closed};
+use super::{DueWorkDone, Extent, closed};
 use crate::bookings::additions::unchanged_in_txn;
 use crate::bookings::due::{assess, carry_out_in_txn};
 use crate::bookings::item::Item;
@@ -59,8 +59,8 @@ pub(super) async fn settle(
     only: Option<&[CaseId]>,
     as_of: NaiveDate,
     extent: Extent,
-) -> Result<Done, ServiceError> {
-    let mut done = Done::default();
+) -> Result<DueWorkDone, ServiceError> {
+    let mut done = DueWorkDone::default();
     let has_rules = |it: &Policy| removes(it) || (extent != Extent::Status && notifies(it));
     if !context.council.policy().editions().iter().any(has_rules) {
         return Ok(done);
@@ -128,7 +128,7 @@ async fn settle_one(
     context: &CouncilContext,
     id: BookingId,
     as_of: NaiveDate,
-    done: &mut Done,
+    done: &mut DueWorkDone,
 ) -> Result<bool, ServiceError> {
     let item = Item::load(context, &CaseScope::all(), id).await?;
     let (_, mut due) = assess(context, &item, as_of).await?;

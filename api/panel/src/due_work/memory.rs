@@ -7,7 +7,7 @@ use std::sync::{MutexGuard, PoisonError};
 use chrono::NaiveDate;
 use permanence_core::CouncilCode;
 use permanence_service::audit::kinds::Cache;
-use permanence_service::board::{Board, Mark};
+use permanence_service::board::{CaseCache, RecordsVersion};
 use permanence_service::store_changes::changes_since;
 use permanence_service::{BookingVersion, CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
@@ -20,17 +20,17 @@ const MAX_FINAL: usize = 100_000;
 
 /// A cached value for each case of a council. A value is dropped when the case's records change.
 pub(super) struct PerCase<'a, T> {
-    board: &'a Board<T>,
+    board: &'a CaseCache<T>,
     council: &'a CouncilCode,
     today: NaiveDate,
     /// The state of the records before the work began.
-    mark: Mark,
+    mark: RecordsVersion,
 }
 
 impl<'a, T: Clone> PerCase<'a, T> {
     pub(super) async fn load(
         context: &'a CouncilContext,
-        board: &'a Board<T>,
+        board: &'a CaseCache<T>,
         cache: Cache,
         today: NaiveDate,
     ) -> Result<Self, ServiceError> {

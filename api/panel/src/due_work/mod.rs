@@ -41,7 +41,7 @@ const LOG_TARGET: &str = "permanence_api::panel::tasks::settle";
 
 /// The records whose due work is done, also those outside the caller's scope.
 #[derive(Debug, Clone, Copy)]
-pub enum About<'a> {
+pub enum DueWorkFor<'a> {
     Council,
     Case(CaseId),
     Sitting(SittingId),
@@ -64,7 +64,7 @@ pub enum Extent {
 
 /// What a run of the due work has done.
 #[derive(Debug, Default)]
-pub struct Done {
+pub struct DueWorkDone {
     /// Codes of the new notices about bookings, one for each booking; without those about a removal.
     pub notices: Vec<Code>,
     /// Number of bookings that came off the list.
@@ -78,20 +78,20 @@ pub struct Done {
 /// Does the due work for some records.
 pub fn catch_up<'a>(
     context: &'a CouncilContext,
-    about: About<'a>,
+    about: DueWorkFor<'a>,
     extent: Extent,
-) -> LocalBoxFuture<'a, Result<Done, ServiceError>> {
+) -> LocalBoxFuture<'a, Result<DueWorkDone, ServiceError>> {
     Box::pin(async move {
         let as_of = match extent {
             Extent::AllAsOf(day) => day,
             Extent::Status | Extent::All => context.services.today(),
         };
         let (case_id, sitting_id) = match about {
-            About::Council => (None, None),
-            About::Case(id) => (Some(id), None),
-            About::Sitting(id) => (None, Some(id)),
-            About::Bookings(filter) => (filter.case_id, filter.sitting_id),
-            About::FollowUps(filter) => (filter.case_id, filter.sitting_id),
+            DueWorkFor::Council => (None, None),
+            DueWorkFor::Case(id) => (Some(id), None),
+            DueWorkFor::Sitting(id) => (None, Some(id)),
+            DueWorkFor::Bookings(filter) => (filter.case_id, filter.sitting_id),
+            DueWorkFor::FollowUps(filter) => (filter.case_id, filter.sitting_id),
         };
         let mut done = match (case_id, sitting_id, extent) {
             (None, None, Extent::Status | Extent::All) => {
@@ -104,7 +104,7 @@ pub fn catch_up<'a>(
             }
         };
         // One case's tasks are updated even for `Extent::Status`, because its completed tasks are among its facts.
-        if extent != Extent::Status || matches!(about, About::Case(_)) {
+        if extent != Extent::Status || matches!(about, DueWorkFor::Case(_)) {
             children::update_tasks(context, case_id.map(|id| vec![id])).await?;
         }
         if extent != Extent::Status {
@@ -112,7 +112,7 @@ pub fn catch_up<'a>(
                 minutes::update_tasks(context, sitting_id).await?;
             }
             let filter = match about {
-                About::FollowUps(filter) => filter.clone(),
+                DueWorkFor::FollowUps(filter) => filter.clone(),
                 _ => TaskFilter { case_id, sitting_id, ..TaskFilter::default() },
             };
             if filter.is_of_whole_council()
@@ -161,7 +161,7 @@ pub(crate) async fn catch_up_within(
         || scopes.iter().any(|it| it.all)
         || context.caller.access.chairs(None)
     {
-        return catch_up(context, About::FollowUps(filter), Extent::All).await.map(drop);
+        return catch_up(context, DueWorkFor::FollowUps(filter), Extent::All).await.map(drop);
     }
     // The removal of another child can give one of these a place.
     status::update(context, Extent::Status).await?;
@@ -182,9 +182,9 @@ pub(crate) async fn catch_up_within(
 
 /// Updates the tasks of a case, or of a sitting's minutes, after a stored change. The change stands if this fails, and the next
 /// list of tasks tries again.
-pub async fn follow_change(context: &CouncilContext, about: About<'_>) {
+pub async fn follow_change(context: &CouncilContext, about: DueWorkFor<'_>) {
     let done = match about {
-        About::Sitting(id) => Box::pin(minutes::update_tasks(context, Some(id))).await,
+        DueWorkFor::Sitting(id) => Box::pin(minutes::update_tasks(context, Some(id))).await,
         _ => catch_up(context, about, Extent::Status).await.map(drop),
     };
     if let Err(fault) = done {

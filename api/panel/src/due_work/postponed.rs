@@ -5,7 +5,7 @@ use std::collections::HashMap;
 
 use chrono::{Days, NaiveDate};
 use permanence_cases::facts::child::Child;
-use permanence_cases::facts::stated::Stated;
+use permanence_cases::facts::stated::PanelOrFormRecord;
 use permanence_core::care::Timeline;
 use permanence_core::contract::code::task::{BOOK_AGAIN, FIND_SITTING};
 use permanence_core::contract::code::{PANEL_ADMINISTRATOR, REQUEST_OVERDUE, SOCIAL_WORKER};
@@ -184,7 +184,7 @@ impl PostponedRequest<'_> {
             latest.filter(|it| it.status == TaskState::Cancelled && !self.booking.is_active());
         let since = self.diary.held_on(self.booking);
         let decided = self.child.into_iter().flat_map(|it| &it.stated).filter_map(|it| match it {
-            Stated::Decision(it)
+            PanelOrFormRecord::Decision(it)
                 if it.booking_id.is_none() && !postpones(self.policy, &it.brief.outcome) =>
             {
                 (it.request_type.as_ref() == Some(&self.booking.request_type)

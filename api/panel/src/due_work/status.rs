@@ -3,21 +3,21 @@
 
 use chrono::NaiveDate;
 use permanence_service::audit::kinds::Cache;
-use permanence_service::board::{Changed, Mark};
+use permanence_service::board::{ChangedCases, RecordsVersion};
 use permanence_service::kept::Lock;
 use permanence_service::store_changes::changes_since;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::StoreError;
 
 use super::store::booked_cases;
-use super::{Done, Extent, bookings, closed};
+use super::{DueWorkDone, Extent, bookings, closed};
 use crate::bookings::record::BookingFilter;
 
 /// With more cases than this, it is less work to read all bookings.
 const FEW: usize = 10;
 
 /// The day and the position in the audit log at which a council last had no due work left.
-type Completion = Lock<Option<(NaiveDate, Mark)>>;
+type Completion = Lock<Option<(NaiveDate, RecordsVersion)>>;
 
 #[derive(Default)]
 struct LastCompleted {
@@ -26,7 +26,10 @@ struct LastCompleted {
 }
 
 /// Does today's due work of all bookings.
-pub(super) async fn update(context: &CouncilContext, extent: Extent) -> Result<Done, ServiceError> {
+pub(super) async fn update(
+    context: &CouncilContext,
+    extent: Extent,
+) -> Result<DueWorkDone, ServiceError> {
     let today = context.services.today();
     let kept = context.services.kept.of::<LastCompleted>(&context.caller.council);
     let reached = if extent == Extent::Status { &kept.status } else { &kept.with_notices };
@@ -35,8 +38,8 @@ pub(super) async fn update(context: &CouncilContext, extent: Extent) -> Result<D
         let since = last.as_ref().map(|(_, last)| last.seq);
         let mut mark = changes_since(conn, &caller.council, since, Cache::Bookings).await?;
         let is_same = last.is_some_and(|(_, last)| last.coverage == mark.coverage);
-        let booked = match std::mem::replace(&mut mark.changed, Changed::All) {
-            Changed::Cases(ids) if is_same => {
+        let booked = match std::mem::replace(&mut mark.changed, ChangedCases::All) {
+            ChangedCases::Cases(ids) if is_same => {
                 Some(booked_cases(conn, &caller.council, &ids).await?)
             }
             _ => None,
@@ -57,7 +60,7 @@ pub(super) async fn update(context: &CouncilContext, extent: Extent) -> Result<D
     if frees_places {
         filters = vec![None];
     }
-    let mut done = Done::default();
+    let mut done = DueWorkDone::default();
     for case_id in filters {
         let more = bookings::settle(context, &of(case_id), None, today, extent).await?;
         done.notices.extend(more.notices);

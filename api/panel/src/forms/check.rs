@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::NaiveDate;
 use permanence_cases::facts::child::Child;
-use permanence_cases::facts::stated::{Named, Stated};
+use permanence_cases::facts::stated::{PanelOrFormRecord, RulebookRecord};
 use permanence_core::contract::fact;
 use permanence_core::contract::record::{FIRST_SAVED_ON, Record, RecordKind};
 use permanence_core::rulebook::{Form, Policy};
@@ -92,15 +92,18 @@ pub(crate) async fn check(
 /// Adds an unsaved form to a copy of the child's records, so that the facts derived from the form count in the check.
 fn with_form(child: &Child, submission: &FormSubmission) -> Child {
     let mut child = without_form(child.clone(), submission);
-    let named = Named { booking_id: None, record: record(submission), at: submission.updated_at };
-    child.stated.push(Stated::Record(named));
+    let named =
+        RulebookRecord { booking_id: None, record: record(submission), at: submission.updated_at };
+    child.stated.push(PanelOrFormRecord::Record(named));
     child
 }
 
 /// The child without this version of a form among its records.
 pub(super) fn without_form(mut child: Child, submission: &FormSubmission) -> Child {
     let own = record(submission);
-    child.stated.retain(|stated| !matches!(stated, Stated::Record(named) if named.record == own));
+    child.stated.retain(
+        |stated| !matches!(stated, PanelOrFormRecord::Record(named) if named.record == own),
+    );
     child
 }
 

@@ -3,7 +3,7 @@
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_cases::store::case_get;
 use permanence_core::Code;
-use permanence_service::audit::access::{Named, record_refusal};
+use permanence_service::audit::access::{RequestedRecords, record_refusal};
 use permanence_service::codes::{known_code, label};
 use permanence_service::pages::one_more;
 use permanence_service::{
@@ -18,7 +18,7 @@ use crate::before_birth::refuse_before_pregnancy;
 use crate::bookings::additions::current_in_txn;
 use crate::bookings::offers::takes_advice;
 use crate::bookings::record::Booking;
-use crate::bookings::service::{Judged, load};
+use crate::bookings::service::{AssessedItem, load};
 use crate::bookings::store::booking_get;
 use crate::minutes::service::VisibleMinutes;
 use crate::posts::record::check_posts;
@@ -48,8 +48,8 @@ pub(super) async fn record(
     id: BookingId,
     new: NewAdvice,
     for_siblings: bool,
-    once: Idempotent<Judged>,
-) -> Result<Creation<Judged>, ServiceError> {
+    once: Idempotent<AssessedItem>,
+) -> Result<Creation<AssessedItem>, ServiceError> {
     let work = context.work();
     let planned = async {
         let (advice, judged) = plan(context, id, new.clone(), work.now).await?;
@@ -132,7 +132,7 @@ pub(crate) async fn record_attempt(
     id: CaseId,
 ) -> Result<(), ServiceError> {
     let caller = Caller { scope, ..context.caller.clone() };
-    let named = Named { ids: vec![id.untyped()], external: Vec::new(), reference: None };
+    let named = RequestedRecords { ids: vec![id.untyped()], external: Vec::new(), reference: None };
     record_refusal(&context.services, &caller, named, false).await.map(drop)
 }
 
@@ -172,7 +172,7 @@ async fn plan(
     id: BookingId,
     new: NewAdvice,
     now: DateTime<Utc>,
-) -> Result<(LegalAdvice, Judged), ServiceError> {
+) -> Result<(LegalAdvice, AssessedItem), ServiceError> {
     let mut item = load(context, id).await?;
     let today = context.services.today();
     let policy = context.policy(today)?;
@@ -206,7 +206,7 @@ async fn plan(
     };
     item.advice.push(advice.clone());
     let judgement = item.judge(context, today).await?;
-    Ok((advice, Judged { item, judgement }))
+    Ok((advice, AssessedItem { item, judgement }))
 }
 
 /// Refuses a date of confirmation in the future, or before the advice.

@@ -25,7 +25,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{PersonId, SittingId};
 use sha2::{Digest as _, Sha256};
 
-use crate::due_work::{About, Extent, catch_up};
+use crate::due_work::{DueWorkFor, Extent, catch_up};
 use addresses::AddressTasks;
 pub use addresses::CORRECT_ADDRESS;
 use news::News;
@@ -86,7 +86,7 @@ impl std::fmt::Debug for Message {
 ///
 /// A person without a usable address gets no message, and the administrator gets a task instead.
 pub async fn due(context: &CouncilContext, sender: &Sender) -> Result<Vec<Message>, ServiceError> {
-    catch_up(context, About::Council, Extent::All).await?;
+    catch_up(context, DueWorkFor::Council, Extent::All).await?;
     let state = MailState::load(context).await?;
     unsent::settle(&state).await?;
     let summary = format!("summary:{}", state.today);

@@ -6,7 +6,7 @@ use itertools::Itertools as _;
 use permanence_core::Code;
 use permanence_core::contract::code::SOCIAL_WORKER;
 use permanence_service::access::chairs::means_the_chair;
-use permanence_service::access::readers::{Access, Ways};
+use permanence_service::access::readers::{AcceptedAccess, Access};
 use permanence_service::access::terms::{Term, has_lapsed};
 use permanence_service::case_people::{self, CasePerson, needs_naming};
 use permanence_store::ids::{AnyId, CaseId, PersonId};
@@ -103,7 +103,7 @@ impl MailState<'_> {
         let Some(id) = case else { return true };
         let guard = self.file.guards.get(&id);
         self.file.cases.contains_key(&id)
-            && guard.is_none_or(|it| it.admits(&person.key, Ways::ALL))
+            && guard.is_none_or(|it| it.admits(&person.key, AcceptedAccess::ALL))
     }
 
     pub(super) fn may_read(&self, person: &Recipient, task: &Task) -> bool {
@@ -118,7 +118,7 @@ impl MailState<'_> {
         record: AnyId,
     ) -> bool {
         let guard = case.and_then(|id| self.file.guards.get(&id));
-        let access = guard.map(|it| it.access(&person.key, Ways::ALL));
+        let access = guard.map(|it| it.access(&person.key, AcceptedAccess::ALL));
         self.may_know(person, case)
             && !matches!(access, Some(Access::Without(it)) if it.covers(record))
     }

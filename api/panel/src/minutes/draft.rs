@@ -31,7 +31,7 @@ use crate::bookings::store::booking_list_of_sitting;
 use crate::decisions::record::{Decision, DecisionKind, on_behalf_of};
 use crate::decisions::store::decision_get;
 use crate::decisions::store_standing::urgent_decisions;
-use crate::due_work::{About, Extent, catch_up};
+use crate::due_work::{DueWorkFor, Extent, catch_up};
 use crate::forms::record::FormSubmission;
 use crate::people::names::{Names, attendee_names};
 use crate::posts::chair::chair_of;
@@ -102,7 +102,7 @@ pub(super) async fn drafted(
     before: Option<&MinutesContent>,
 ) -> Result<MinutesContent, ServiceError> {
     let sitting = sitting(context, id).await?;
-    catch_up(context, About::Sitting(id), Extent::Status).await?;
+    catch_up(context, DueWorkFor::Sitting(id), Extent::Status).await?;
     let read = context.read(async |conn, council| {
         let attendance = attendance_list_of_sitting(conn, council, id).await?;
         Ok((attendance, booking_list_of_sitting(conn, council, id).await?))

@@ -6,7 +6,7 @@ use permanence_store::ids::MinutesId;
 
 use super::record::SentBack;
 use super::service::{MinutesForCaller, editable, load, shown};
-use crate::due_work::{About, follow_change};
+use crate::due_work::{DueWorkFor, follow_change};
 use crate::posts::approver::ApprovalCheck;
 use crate::sittings::store::sitting_lock_in_txn;
 use crate::tasks::reopening::write_again_in_txn;
@@ -38,6 +38,6 @@ pub(super) async fn send_back(
         Ok(shown(unit.tx, unit.caller, privileged.as_ref(), minutes).await?)
     });
     let found = write.await?;
-    follow_change(context, About::Sitting(sitting_id)).await;
+    follow_change(context, DueWorkFor::Sitting(sitting_id)).await;
     Ok(found)
 }

@@ -28,7 +28,7 @@ use super::store::{
 };
 use crate::attendance::record::Attendance;
 use crate::attendance::store::attendance_list_of_sitting;
-use crate::due_work::{About, follow_change};
+use crate::due_work::{DueWorkFor, follow_change};
 use crate::sittings::record::Sitting;
 use crate::sittings::service::get as sitting;
 use crate::sittings::store::sitting_lock_in_txn;
@@ -120,7 +120,7 @@ pub(crate) async fn draft<T: From<MinutesForCaller> + Send + 'static>(
         context.work().list(check).await?;
     }
     // The task is created here, because the council's due work skips old sittings that have no task.
-    follow_change(context, About::Sitting(id)).await;
+    follow_change(context, DueWorkFor::Sitting(id)).await;
     Ok(made)
 }
 

@@ -17,7 +17,7 @@ use super::record::{Minutes, MinutesStatus};
 use super::service::{MinutesForCaller, load, shown};
 use super::store::minutes_list_of_sitting;
 use crate::decisions::decision_maker::{received_in_txn, sent_with};
-use crate::due_work::{About, follow_change};
+use crate::due_work::{DueWorkFor, follow_change};
 use crate::people::names::Names;
 use crate::posts::approver::ApprovalCheck;
 use crate::sittings::service::get as sitting;
@@ -236,7 +236,7 @@ async fn with_next_task(
     context: &CouncilContext,
     minutes: MinutesForCaller,
 ) -> Result<MinutesForCaller, ServiceError> {
-    follow_change(context, About::Sitting(minutes.shown.minutes.sitting_id)).await;
+    follow_change(context, DueWorkFor::Sitting(minutes.shown.minutes.sitting_id)).await;
     Ok(minutes)
 }
 

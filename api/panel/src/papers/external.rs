@@ -17,13 +17,16 @@ use super::service::{
 };
 use super::store::paper_get;
 use crate::before_birth::refuse_before_pregnancy;
-use crate::bookings::service::{Judged, get, load_as_stored};
+use crate::bookings::service::{AssessedItem, get, load_as_stored};
 
 /// Returns the booking to which the paper with this id in another system belongs.
 ///
 /// # Errors
 /// [`ServiceError::NotFound`] if there is none, it was withdrawn, or its case is outside the caller's scope.
-pub async fn get_by(context: &CouncilContext, key: &ExternalRef) -> Result<Judged, ServiceError> {
+pub async fn get_by(
+    context: &CouncilContext,
+    key: &ExternalRef,
+) -> Result<AssessedItem, ServiceError> {
     let paper = known(context, key).await?.ok_or(ServiceError::NotFound)?;
     get(context, paper.booking_id, None).await
 }
@@ -40,7 +43,7 @@ pub async fn put(
     key: &ExternalRef,
     admits: Option<Admits>,
     new: impl Into<DatedPaper>,
-) -> Result<Judged, ServiceError> {
+) -> Result<AssessedItem, ServiceError> {
     let mut new: DatedPaper = new.into();
     let known = known(context, key).await?.filter(|paper| paper.booking_id == booking);
     if let Some(admits) = admits {
@@ -68,7 +71,7 @@ async fn update(
     before: Paper,
     key: &ExternalRef,
     DatedPaper(new, written_on): DatedPaper,
-) -> Result<Judged, ServiceError> {
+) -> Result<AssessedItem, ServiceError> {
     let mut item = load_as_stored(context, before.booking_id).await?;
     changeable(&before, &item.booking)?;
     check(context, &new)?;

@@ -11,7 +11,7 @@ use permanence_store::ids::BookingId;
 use crate::bookings::item::Item;
 use crate::bookings::moves::change;
 use crate::bookings::put_back::returned;
-use crate::bookings::service::{Judged, load};
+use crate::bookings::service::{AssessedItem, load};
 use crate::bookings::warnings::of_return;
 use crate::posts::record::check_posts;
 use crate::posts::service::Posts;
@@ -43,7 +43,7 @@ pub(super) async fn keep_on_list(
     id: BookingId,
     admits: Admits,
     keeping: KeepRequest,
-) -> Result<Judged, ServiceError> {
+) -> Result<AssessedItem, ServiceError> {
     let item = load(context, id).await?;
     if !admits(item.booking.version) {
         return Err(ServiceError::Stale);

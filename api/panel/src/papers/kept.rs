@@ -12,9 +12,9 @@ use crate::bookings::item::Item;
 
 /// The last day whose papers a reader has; `None` for all.
 #[derive(Debug, Clone, Copy)]
-pub struct Kept(Option<NaiveDate>);
+pub struct PaperCutoff(Option<NaiveDate>);
 
-impl Kept {
+impl PaperCutoff {
     /// The limit for one item. `present` is the reader's scope without the sittings whose access has ended.
     #[must_use]
     pub fn of(present: &CaseScope, item: &Item) -> Self {

@@ -26,7 +26,7 @@ use utoipa::openapi::schema::{ObjectBuilder, Type};
 use super::content::{ReceivedFile, pieces};
 use super::file_type::ANY_BYTES;
 use super::files;
-use super::kept::Kept;
+use super::kept::PaperCutoff;
 use super::record::FileType;
 use super::routes::PaperPath;
 use super::views::PaperView;
@@ -217,7 +217,7 @@ async fn download_paper_file(
 ) -> Reply<About<Attachment>> {
     let context = who.context()?;
     let (paper, item) = files::load(&context, path.paper_id.into()).await?;
-    let kept = Kept::of(&who.present_scope(), &item);
+    let kept = PaperCutoff::of(&who.present_scope(), &item);
     let paper = kept.paper(paper).ok_or_else(Problem::not_found)?;
     if paper.is_privileged() {
         check_privilege(&who, paper.case_id).await?;

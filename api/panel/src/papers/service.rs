@@ -27,7 +27,7 @@ use crate::bookings::approvals::is_confirmed;
 use crate::bookings::due::{assess, complete_in_txn};
 use crate::bookings::item::Item;
 use crate::bookings::record::{Booking, BookingStatus};
-use crate::bookings::service::{Judged, load_as_stored};
+use crate::bookings::service::{AssessedItem, load_as_stored};
 use crate::posts::record::{OnBehalf, check_posts, notes_in, set_notes};
 use crate::posts::service::Posts;
 use crate::sittings::store::sitting_lock_in_txn;
@@ -68,8 +68,8 @@ pub async fn submit(
     context: &CouncilContext,
     id: BookingId,
     new: impl Into<DatedPaper>,
-    once: Idempotent<Judged>,
-) -> Result<Creation<Judged>, ServiceError> {
+    once: Idempotent<AssessedItem>,
+) -> Result<Creation<AssessedItem>, ServiceError> {
     submit_if_unchanged(context, id, new.into(), None, once).await
 }
 
@@ -79,8 +79,8 @@ pub(crate) async fn submit_if_unchanged(
     id: BookingId,
     new: DatedPaper,
     seen: Option<String>,
-    once: Idempotent<Judged>,
-) -> Result<Creation<Judged>, ServiceError> {
+    once: Idempotent<AssessedItem>,
+) -> Result<Creation<AssessedItem>, ServiceError> {
     let (work, document) = (context.work(), new.0.document.clone());
     let planned = async {
         let planned = Box::pin(plan(context, id, new, work.now)).await?;
@@ -141,7 +141,7 @@ pub(crate) async fn approvals_of(
 /// An item as it is after a change of its papers, and what is then due for it.
 #[derive(Clone)]
 pub(super) struct ItemAfterChange {
-    judged: Judged,
+    judged: AssessedItem,
     due: Due,
     /// Whether the change adds an approval to a stored paper, instead of creating a paper.
     is_approval: bool,
@@ -150,7 +150,7 @@ pub(super) struct ItemAfterChange {
 impl ItemAfterChange {
     pub(super) async fn assess(context: &CouncilContext, item: Item) -> Result<Self, ServiceError> {
         let (judgement, due) = assess(context, &item, context.services.today()).await?;
-        Ok(Self { judged: Judged { item, judgement }, due, is_approval: false })
+        Ok(Self { judged: AssessedItem { item, judgement }, due, is_approval: false })
     }
 
     /// Locks the sitting, and returns the booking as it is stored.
@@ -165,7 +165,7 @@ impl ItemAfterChange {
         self,
         unit: &mut Unit<'_>,
         booking: Booking,
-    ) -> Result<Judged, ServiceError> {
+    ) -> Result<AssessedItem, ServiceError> {
         let mut judged = self.judged.with(unit.update(booking, None).await?);
         complete_in_txn(unit, &mut judged.item, self.due).await?;
         Ok(judged)
@@ -177,7 +177,7 @@ pub(super) async fn store_in_txn(
     unit: &mut Unit<'_>,
     paper: Paper,
     changed: ItemAfterChange,
-) -> Result<Judged, ServiceError> {
+) -> Result<AssessedItem, ServiceError> {
     let booking = changed.lock_in_txn(unit).await?;
     changeable(&paper, &booking)?;
     if changed.is_approval {

@@ -11,7 +11,7 @@ use super::files::load;
 use super::record::{Paper, remove_content};
 use super::service::{DatedPaper, ItemAfterChange, NewPaper, plan, store_in_txn};
 use super::store::paper_list_of_case;
-use crate::bookings::service::{Judged, unknown_booking_at};
+use crate::bookings::service::{AssessedItem, unknown_booking_at};
 
 /// Withdraws a paper, and does what follows for its item: it may come off the list because the paper is now missing.
 ///
@@ -25,7 +25,7 @@ pub async fn withdraw(
     admits: Admits,
     reason: String,
     right_booking: Option<BookingId>,
-) -> Result<Judged, ServiceError> {
+) -> Result<AssessedItem, ServiceError> {
     let (mut paper, mut item) = load(context, id).await?;
     if !admits(paper.version) {
         return Err(ServiceError::Stale);

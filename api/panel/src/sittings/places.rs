@@ -23,7 +23,7 @@ use super::store::{
 };
 use crate::bookings::record::Booking;
 use crate::bookings::store::{booking_get, booking_list_for_place, booking_list_of_sitting};
-use crate::due_work::{About, Extent, catch_up};
+use crate::due_work::{DueWorkFor, Extent, catch_up};
 
 /// How often the choice of a place is repeated because other callers were faster.
 const MAX_TRIES: usize = 50;
@@ -49,7 +49,7 @@ pub(crate) async fn load_for_place(
     if let Some((sitting, has_rival)) = &sitting {
         let all_places = place.with.is_some() || has_capacity(sitting);
         if all_places || *has_rival {
-            catch_up(context, About::Sitting(sitting.id), Extent::Status).await?;
+            catch_up(context, DueWorkFor::Sitting(sitting.id), Extent::Status).await?;
 
             let read = async |conn: &mut Conn| {
                 booking_list_for_place(conn, council, sitting.id, case_id, all_places).await

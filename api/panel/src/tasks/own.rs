@@ -30,7 +30,7 @@ pub const IMPORTED_ROW: &str = "importedRow";
 
 /// A standalone task to create.
 #[derive(Debug, Clone, PartialEq)]
-pub struct OwnAction {
+pub struct StandaloneTask {
     pub description: String,
     /// The responsible role. Default: the social worker for a case, otherwise the panel administrator.
     pub responsible_role: Option<Code>,
@@ -92,7 +92,7 @@ pub(super) fn described(text: &str) -> Result<(), ServiceError> {
     refuse_blank(text, "/description", "Say what is to be done.")
 }
 
-impl OwnAction {
+impl StandaloneTask {
     /// Builds the task, for a case or for the council.
     pub fn into_task(self, case: Option<&Case>, now: DateTime<Utc>) -> Result<Task, StoreError> {
         let usual = if case.is_some() { SOCIAL_WORKER } else { PANEL_ADMINISTRATOR };
@@ -123,7 +123,7 @@ impl OwnAction {
 pub async fn create(
     context: &CouncilContext,
     case_id: Option<CaseId>,
-    new: OwnAction,
+    new: StandaloneTask,
     refs: Vec<ExternalRef>,
     confirmed: Result<(), ServiceError>,
     once: Idempotent<CreatedAction>,

@@ -10,7 +10,7 @@ use permanence_store::StoreError;
 use permanence_store::ids::TaskId;
 
 use super::completion::Completion;
-use super::own::{OwnAction, is_own, store_asked_in_txn};
+use super::own::{StandaloneTask, is_own, store_asked_in_txn};
 use super::record::{Task, TaskDetails, TaskState};
 use super::store::{asked_or_cancelled_since, task_get};
 
@@ -20,7 +20,7 @@ const NEWS_FOR: TimeDelta = TimeDelta::days(14);
 /// Creates a task about a case on the caller's request. `details` are added to the task's details.
 pub async fn ask_in_txn(
     unit: &mut Unit<'_>,
-    new: OwnAction,
+    new: StandaloneTask,
     case: &Case,
     details: &TaskDetails,
 ) -> Result<TaskId, ServiceError> {
@@ -54,14 +54,14 @@ pub(crate) fn is_officers_request(caller: &Caller, task: &Task) -> bool {
 
 /// What others have lately done to tasks, and the caller should learn.
 #[derive(Debug, Clone, Copy)]
-pub struct News {
+pub struct AnsweredRequests {
     /// The number of the caller's requests that someone else has done, dropped or put off.
     pub requests: usize,
     /// For a manager, the number of other tasks about their children that someone else has dropped.
     pub dropped: usize,
 }
 
-pub async fn count_news(context: &CouncilContext) -> Result<News, ServiceError> {
+pub async fn count_news(context: &CouncilContext) -> Result<AnsweredRequests, ServiceError> {
     let from = context.services.now() - NEWS_FOR;
     let read = context.work().shown(async move |conn, caller, seal| {
         let mut all = asked_or_cancelled_since(conn, &caller.council, &caller.scope, from).await?;
@@ -69,7 +69,7 @@ pub async fn count_news(context: &CouncilContext) -> Result<News, ServiceError> 
         let (user, is_manager) = (&caller.actor.id, caller.rights.has_role(Role::TeamManager));
         let (requests, others): (Vec<_>, Vec<_>) = all.iter().partition(|it| is_news(it, user));
         let dropped = others.into_iter().filter(|it| is_manager && is_dropped_by_other(it, user));
-        Ok::<_, StoreError>(News { requests: requests.len(), dropped: dropped.count() })
+        Ok::<_, StoreError>(AnsweredRequests { requests: requests.len(), dropped: dropped.count() })
     });
     read.await
 }

@@ -25,7 +25,7 @@ use uuid::Uuid;
 use super::assignees::warnings;
 use super::management;
 use super::management::TaskChanges;
-use super::own::{self, CreatedAction, OwnAction};
+use super::own::{self, CreatedAction, StandaloneTask};
 use super::plausibility::{of_due_date, of_repeat};
 use super::routes::TaskPath;
 use super::routes::names;
@@ -181,7 +181,7 @@ async fn create_action(
         None => None,
     };
     let name = assignee.as_ref().map(|person| person.name.clone());
-    let new = OwnAction {
+    let new = StandaloneTask {
         description: body.description,
         responsible_role: optional_code("/responsibleRole", body.responsible_role.as_ref())?,
         assignee,
@@ -210,7 +210,7 @@ async fn create_action(
 async fn warnings_on_new(
     context: &CouncilContext,
     case_id: Option<CaseId>,
-    new: &OwnAction,
+    new: &StandaloneTask,
 ) -> Result<Vec<RecordWarning>, ServiceError> {
     let (services, mut found) = (&context.services, Vec::new());
     if let Some(id) = case_id

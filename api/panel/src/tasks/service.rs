@@ -16,7 +16,7 @@ use super::record::{FollowUpKind, Task, TaskDetails, TaskFilter, WantedTask, is_
 use super::store::{task_get, task_get_within};
 use crate::bookings::record::Booking;
 use crate::decisions::record::Decision;
-use crate::due_work::{About, Extent, catch_up};
+use crate::due_work::{DueWorkFor, Extent, catch_up};
 
 /// The records to which a task belongs. A task of the council has none.
 #[derive(Debug, Clone, Copy, Default, PartialEq, Eq)]
@@ -144,7 +144,7 @@ pub(crate) async fn get(context: &CouncilContext, id: TaskId) -> Result<Task, Se
     let load = async || or_by_post(context, id, context.services.store.read(read).await).await;
     let Task { case_id, sitting_id, .. } = load().await?;
     let filter = TaskFilter { case_id, sitting_id, ..TaskFilter::default() };
-    catch_up(context, About::FollowUps(&filter), Extent::All).await?;
+    catch_up(context, DueWorkFor::FollowUps(&filter), Extent::All).await?;
     load().await
 }
 

@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use chrono::NaiveDate;
 use permanence_cases::record::Case;
 use permanence_service::access::chairs::Chairs;
-use permanence_service::access::readers::{Access, Ways};
+use permanence_service::access::readers::{AcceptedAccess, Access};
 use permanence_service::case_people::needs_naming;
 use permanence_service::rights::{Right, Role, reach};
 use permanence_store::ids::{CaseId, PersonId};
@@ -122,7 +122,7 @@ impl Staff<'_> {
     /// Whether a task is sealed for a person: it dates from before the child's adoption, and they may not read those records.
     pub(crate) fn is_sealed_for(&self, person: &str, task: &Task) -> bool {
         let guard = task.case_id.and_then(|id| self.file.guards.get(&id));
-        let access = guard.map(|it| it.access(person, Ways::LASTING));
+        let access = guard.map(|it| it.access(person, AcceptedAccess::LASTING));
         matches!(access, Some(Access::Without(it)) if it.covers(task.id.untyped()))
     }
 
@@ -134,6 +134,6 @@ impl Staff<'_> {
 
     fn is_admitted(&self, person: &str, case: Option<&Case>) -> bool {
         let guard = case.and_then(|it| self.file.guards.get(&it.id));
-        guard.is_none_or(|it| it.admits(person, Ways::LASTING))
+        guard.is_none_or(|it| it.admits(person, AcceptedAccess::LASTING))
     }
 }

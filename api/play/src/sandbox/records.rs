@@ -5,7 +5,7 @@ use std::net::{Ipv4Addr, TcpListener};
 use chrono::{NaiveDate, TimeDelta};
 use permanence_core::calendar::Pattern;
 use permanence_core::rulebook::{Panel, Policy};
-use permanence_http::server::build_server_with;
+use permanence_http::server::build_plain_server;
 use permanence_service::rights::Role;
 use permanence_service::rules;
 use reqwest::Method;
@@ -44,7 +44,7 @@ pub(super) async fn create(setup: &Setup) -> Result<Snapshot, Failure> {
         setup.tokens.mint("sandbox", &[Role::PanelAdministrator, Role::DataAnalyst], &[])?;
     let remote = Remote::new(&format!("http://{}", listener.local_addr()?), token)?;
     let staff = Staff::new(remote, settings.council.code().as_str(), setup.clock());
-    let server = build_server_with(instance.state.clone(), listener, program.routes)?;
+    let server = build_plain_server(instance.state.clone(), listener, program.routes)?;
     let handle = server.handle();
     actix_web::rt::spawn(server);
 

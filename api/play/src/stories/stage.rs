@@ -13,7 +13,7 @@ use permanence_core::rulebook::Policy;
 use permanence_host::plugins::{Council, Councils};
 use permanence_http::app::AppState;
 use permanence_http::auth::{Authenticator, DevelopmentKey, Minted, Role};
-use permanence_http::server::build_server_with;
+use permanence_http::server::build_plain_server;
 use permanence_service::config::Config;
 use permanence_store::Store;
 use permanence_store::causes::with_causes;
@@ -76,7 +76,7 @@ impl Stage {
         let address = Url::parse(&format!("http://{}", listener.local_addr()?))?;
         // Reading the system's certificates would take longer than a short story.
         let client = Client::builder().no_proxy().tls_certs_only([]).timeout(TIMEOUT).build()?;
-        let server = build_server_with(state, listener, api.routes)?;
+        let server = build_plain_server(state, listener, api.routes)?;
         let handle = server.handle();
         let running = actix_web::rt::spawn(server);
         let council = Arc::clone(council);

@@ -6,7 +6,7 @@ use chrono::{DateTime, NaiveDate};
 use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::facts::child::Child;
 use permanence_cases::facts::record::CaseFact;
-use permanence_cases::facts::stated::{Named, Stated};
+use permanence_cases::facts::stated::{PanelOrFormRecord, RulebookRecord};
 use permanence_core::contract::fact;
 use permanence_core::contract::record::{Record, RecordKind};
 use permanence_core::{Code, FactName};
@@ -67,7 +67,11 @@ pub(super) fn decision(panel: &Code, request: &Code, outcome: &Code, day: NaiveD
 
 pub(super) fn add_hearing(child: &mut Child, record: Record) {
     let booking_id = Some(BookingId::generate());
-    child.stated.push(Stated::Record(Named { booking_id, record, at: DateTime::UNIX_EPOCH }));
+    child.stated.push(PanelOrFormRecord::Record(RulebookRecord {
+        booking_id,
+        record,
+        at: DateTime::UNIX_EPOCH,
+    }));
 }
 
 /// Sets a fact by hand, in place of its earlier value.

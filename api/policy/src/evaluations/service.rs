@@ -9,7 +9,7 @@ use permanence_core::{
     Answer, Capability, ClauseId, Code, CouncilCode, Effect, FactError, Finding, Request, outcomes,
     unused,
 };
-use permanence_host::plugins::{Asked, Council, Councils, EvaluateError, QuestionError};
+use permanence_host::plugins::{Council, Councils, EditionQuestion, EvaluateError, QuestionError};
 use permanence_service::fact_sheet::sentence;
 use permanence_service::{Fault, ServiceError};
 use serde_json::Map;
@@ -56,7 +56,7 @@ pub async fn evaluate(
 pub async fn put(
     council: &Arc<Council>,
     capability: Capability,
-    asked: Asked,
+    asked: EditionQuestion,
 ) -> Result<Answer, ServiceError> {
     let answered = council.evaluate(capability, asked.clone()).await;
     answer(council, asked, answered)
@@ -82,7 +82,11 @@ pub async fn evaluate_clause(
     Ok(answer)
 }
 
-fn read(council: &Council, request: &Request, today: NaiveDate) -> Result<Asked, ServiceError> {
+fn read(
+    council: &Council,
+    request: &Request,
+    today: NaiveDate,
+) -> Result<EditionQuestion, ServiceError> {
     council.read(request, today).map_err(|error| match error {
         QuestionError::NoSuchEdition => ServiceError::invalid(
             "/edition",
@@ -104,7 +108,7 @@ pub fn fault_of(error: &FactError) -> Fault {
 /// request only asks and changes nothing.
 fn answer(
     council: &Council,
-    asked: Asked,
+    asked: EditionQuestion,
     answered: Result<Answer, EvaluateError>,
 ) -> Result<Answer, ServiceError> {
     match answered {

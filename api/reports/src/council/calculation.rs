@@ -7,7 +7,7 @@ use chrono::{Datelike as _, NaiveDate};
 use permanence_core::calendar::Period;
 use permanence_core::contract::fact;
 use permanence_core::rulebook::{Policy, Report};
-use permanence_panel::due_work::{About, Extent, catch_up};
+use permanence_panel::due_work::{DueWorkFor, Extent, catch_up};
 use permanence_service::codes::label;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
@@ -47,7 +47,7 @@ pub async fn calculate(
     let with_activity = code == ACTIVITY || report.is_some_and(|it| written::has_form(policy, it));
     if with_activity || report.is_some_and(|it| written::has_feedback(policy, it)) {
         // Pending due work is done first, because it completes tasks and puts children on trackers.
-        catch_up(context, About::Council, Extent::All).await?;
+        catch_up(context, DueWorkFor::Council, Extent::All).await?;
     }
     let is_measures = code == MEASURES && defined.is_none();
     let mut totals = Totals {

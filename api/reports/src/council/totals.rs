@@ -79,7 +79,7 @@ fn start_of_care(sheet: &Sheet<'_>) -> Option<StartOfCare> {
     let time = sheet.timeline.times_in_care().last()?;
     let given = sheet.value(fact::BECAME_LOOKED_AFTER_ON).and_then(day);
     let on = given.filter(|on| *on <= sheet.as_of).unwrap_or(time.started_on);
-    let settled = sheet.settled.get(fact::BECAME_LOOKED_AFTER_ON).map(|it| &it.told);
+    let settled = sheet.settled.get(fact::BECAME_LOOKED_AFTER_ON).map(|it| &it.sourced);
     let may_be_earlier = match settled.filter(|it| day(&it.value) == Some(on)) {
         Some(told) => told.may_be_earlier,
         None => time.may_be_earlier && on == time.started_on,

@@ -128,7 +128,7 @@ impl PermanenceSteps {
 fn exact_day(sheet: &Sheet<'_>, name: &str) -> Option<NaiveDate> {
     let value = sheet.value(name)?;
     let mut given = sheet.accounts.iter().filter_map(|account| account.facts.get(name));
-    let is_exact = sheet.settled.get(name).is_none_or(|it| !it.told.may_be_earlier)
+    let is_exact = sheet.settled.get(name).is_none_or(|it| !it.sourced.may_be_earlier)
         || sheet.said.iter().any(|it| it.name.as_str() == name && it.value == *value)
         || given.any(|told| !told.may_be_earlier && told.value == *value);
     day(value).filter(|_| is_exact)

@@ -2,7 +2,7 @@
 
 use chrono::NaiveDate;
 use permanence_cases::facts::child::Child;
-use permanence_cases::facts::past::Past;
+use permanence_cases::facts::past::PastCare;
 use permanence_core::care::{ADULT_AGE, LegalStatus, Plan, Stability, TimeInCare};
 use permanence_core::statute::{birthday, review_due_on};
 use permanence_core::weekly::{PastWait, Retrospect, WaitLimits, WaitState};
@@ -29,7 +29,7 @@ struct Sample {
 /// Collects the observations from one child's history.
 pub struct Observer<'a> {
     child: &'a Child,
-    past: &'a Past,
+    past: &'a PastCare,
     calendar: &'a Calendar,
     observations: Vec<Observation>,
 }
@@ -37,7 +37,7 @@ pub struct Observer<'a> {
 impl<'a> Observer<'a> {
     pub fn observe(
         child: &'a Child,
-        past: &'a Past,
+        past: &'a PastCare,
         calendar: &'a Calendar,
         limits: WaitLimits,
     ) -> Result<Vec<Observation>, ServiceError> {

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use chrono::{Months, NaiveDate};
 use permanence_cases::facts::child::Child;
-use permanence_cases::facts::past::Past;
+use permanence_cases::facts::past::PastCare;
 use permanence_core::care::CollectionYear;
 use permanence_service::fact_sheet::local_day;
 
@@ -37,7 +37,7 @@ pub struct CoveredDays {
 }
 
 impl Sources {
-    pub fn add(&mut self, child: &Child, past: &Past, today: NaiveDate) {
+    pub fn add(&mut self, child: &Child, past: &PastCare, today: NaiveDate) {
         self.returns.extend(&child.coverage.episodes);
         let stored_on = child.first_day.unwrap_or_else(|| local_day(child.case.created_at));
         let days = [self.complete_from, Some(stored_on), past.extract_from];

@@ -1,5 +1,5 @@
 #![allow(clippy::unwrap_used)]
-use permanence_core::care::{Placement, Teller};
+use permanence_core::care::{FactSource, Placement};
 use serde_json::{Value, json};
 
 use crate::report::Rule;
@@ -34,7 +34,7 @@ fn a_child_of_the_payload_becomes_a_history() {
     for payload in [json!([child()]), child()] {
         let reading = reading(&payload);
         let read = reading.children.get("7001").unwrap();
-        let history = read.others.get(&Teller::CscApi).unwrap();
+        let history = read.others.get(&FactSource::CscApi).unwrap();
         assert_eq!(history.episodes.len(), 2);
         let last = history.episodes.last().unwrap();
         assert_eq!((last.placement, last.legal_status), (Some(Placement::AdoptiveOrder), None));

@@ -5,7 +5,7 @@ use std::borrow::Cow;
 use std::io;
 
 use chrono::NaiveDate;
-use permanence_core::care::Teller;
+use permanence_core::care::FactSource;
 
 use super::{Column, Draft, Intake};
 use crate::dates::DateCell;
@@ -90,7 +90,7 @@ pub(crate) fn lacks_people(drafts: &[Draft], is_expected: bool) -> bool {
     let people = || drafts.iter().filter(|it| it.table == Some(Table::SsdPerson));
     if people().next().is_none() {
         return is_expected
-            && drafts.iter().any(|it| it.table.map(Table::source) == Some(Teller::Ssd));
+            && drafts.iter().any(|it| it.table.map(Table::source) == Some(FactSource::Ssd));
     }
     people().any(|it| it.refusal.is_some()) || people().all(|it| it.read == it.not_used)
 }

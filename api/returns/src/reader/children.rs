@@ -4,7 +4,7 @@ use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::NaiveDate;
-use permanence_core::care::Teller;
+use permanence_core::care::FactSource;
 
 use super::ImportReader;
 use crate::allocation::Allocations;
@@ -93,7 +93,7 @@ impl ImportReader {
         let age = child.history.date_of_birth.and_then(|born| self.ledger.today.years_since(born));
         child.is_care_leaver = is_only_named && age >= Some(CARE_LEAVER_AGE);
         child.is_unidentified = self.lacks_people
-            && pieces.keys().all(|it| it.table.source() == Teller::Ssd)
+            && pieces.keys().all(|it| it.table.source() == FactSource::Ssd)
             && !pieces.is_empty();
         child.opens_case = opening().next().is_some()
             && !places.is_empty()
@@ -155,7 +155,7 @@ impl ImportReader {
             copies.entry(extract).or_default().insert(age(named.at.section));
         }
         // Extracts of other sources may cover different periods, unless they are complete.
-        let complete = self.holds.declared.complete.then_some(Teller::Ssd);
+        let complete = self.holds.declared.complete.then_some(FactSource::Ssd);
         copies.retain(|(source, year), days| {
             (year.is_some() || complete == Some(*source)) && days.len() > 1
         });
@@ -203,7 +203,7 @@ impl ImportReader {
         self.take_back(child, &child.places, |source| match source {
             _ if child.is_unidentified && has_episodes => Rule::ChildNotLinked,
             // Data extracts contain children who were never looked after.
-            Teller::Ssd | Teller::CscApi => Rule::ChildNotInCare,
+            FactSource::Ssd | FactSource::CscApi => Rule::ChildNotInCare,
             _ if child.is_care_leaver => Rule::ChildNotInCare,
             _ => Rule::ChildUnknown,
         })
@@ -239,14 +239,14 @@ impl ImportReader {
         &mut self,
         child: &Child,
         places: &[(usize, u32)],
-        rule: impl Fn(Teller) -> Rule,
+        rule: impl Fn(FactSource) -> Rule,
     ) -> Vec<Issue> {
         let mut issues = Vec::new();
         for (place, row) in places {
             let Some(section) = self.ledger.sections.get_mut(*place) else { continue };
             section.used = section.used.saturating_sub(1);
             section.not_used += 1;
-            let rule = rule(section.table.map_or(Teller::Ssda903, Table::source));
+            let rule = rule(section.table.map_or(FactSource::Ssda903, Table::source));
             let issue = Issue::of_row(&section.file, section.table, *row, rule, Action::RowNotUsed);
             let column = (rule == Rule::ChildOther).then(|| "DOB".to_owned());
             issues.push(Issue { child: Some(child.reference.clone()), column, ..issue });

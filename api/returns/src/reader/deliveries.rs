@@ -4,7 +4,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use chrono::NaiveDate;
-use permanence_core::care::{CollectionYear, Coverage, Delivery, Teller};
+use permanence_core::care::{CollectionYear, Coverage, Delivery, FactSource};
 
 use super::{Context, ImportReader};
 use crate::child_names::is_name;
@@ -106,7 +106,8 @@ impl ImportReader {
         }
         let Some(year) = piece.year else {
             // The trial judges an empty table of a complete extract.
-            let is_complete = self.holds.declared.complete && piece.table.source() == Teller::Ssd;
+            let is_complete =
+                self.holds.declared.complete && piece.table.source() == FactSource::Ssd;
             return !is_complete || piece.table == Table::SsdClaEpisodes;
         };
         let (episodes, _) = self.rows(Piece { table: Table::Episodes, ..piece });
@@ -173,7 +174,7 @@ impl ImportReader {
     /// Reports an option of the sender, such as "complete", that applies to none of the files.
     fn report_declared(&mut self) {
         let declared = self.holds.declared;
-        let is_ssd = |it: &Draft| it.table.is_some_and(|table| table.source() == Teller::Ssd);
+        let is_ssd = |it: &Draft| it.table.is_some_and(|table| table.source() == FactSource::Ssd);
         let has_name =
             |file: &Draft| file.columns.iter().flatten().any(|it| is_name(file.table, it.name));
         for (is_unused, rule) in [

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use permanence_core::care::{LegalStatus, Teller};
+use permanence_core::care::{FactSource, LegalStatus};
 
 use super::ImportReader;
 use crate::delivered::Piece;
@@ -15,7 +15,8 @@ impl ImportReader {
     /// Compares the extract with the last one. If it has been unchanged for too long, it keeps the last day on which it counted
     /// as current.
     pub(super) fn compare_extract(&mut self, digest: String) {
-        let is_ssd = self.drafts.iter().map(|it| it.table.map(Table::source) == Some(Teller::Ssd));
+        let is_ssd =
+            self.drafts.iter().map(|it| it.table.map(Table::source) == Some(FactSource::Ssd));
         let days = self.ledger.drawn.iter_mut().zip(&mut self.ledger.stated).zip(is_ssd);
         let days: Vec<_> = days.filter_map(|(days, is_ssd)| is_ssd.then_some(days)).collect();
         let Some(day) = days.iter().filter_map(|(drawn, _)| **drawn).max() else { return };
@@ -45,7 +46,7 @@ impl ImportReader {
 
     /// Whether the child has a placement order, and the extract should therefore have a row of `ssd_permanence`.
     pub(super) fn needs_permanence(&self, child: &Child) -> bool {
-        let last = child.history_of(Teller::Ssd).and_then(|it| it.episodes.last());
+        let last = child.history_of(FactSource::Ssd).and_then(|it| it.episodes.last());
         let status = last.filter(|it| it.ended_on.is_none()).and_then(|it| it.legal_status);
         // A refused table has an issue already.
         let table = self.drafts.iter().find(|it| it.table == Some(Table::SsdPermanence));

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
-use permanence_core::care::{Episode, Teller};
+use permanence_core::care::{Episode, FactSource};
 use serde::{Deserialize, Serialize};
 
 use super::{Merging, Refresh};
@@ -41,9 +41,9 @@ impl Refresh {
         };
         self.declared.complete
             && is_covered
-            && table.source() == Teller::Ssd
+            && table.source() == FactSource::Ssd
             && self.deliveries.contains_key(&Piece::of(table))
-            && child.is_in(Teller::Ssd)
+            && child.is_in(FactSource::Ssd)
     }
 
     /// Whether a value that the child's rows of a table lack was deleted, as far as these rows show.
@@ -62,7 +62,7 @@ impl Refresh {
 
     fn complete_from(&self, table: Table) -> Option<NaiveDate> {
         let delivery = self.deliveries.get(&Piece::of(table)).filter(|_| self.declared.complete)?;
-        (table.source() == Teller::Ssd).then(|| ssd::complete_from(delivery.to))
+        (table.source() == FactSource::Ssd).then(|| ssd::complete_from(delivery.to))
     }
 
     /// Whether the child's rows of a table replace a stored record. `first` is from [`first_replaced`].
@@ -133,14 +133,14 @@ impl Merging<'_> {
     }
 
     /// Gives an episode the stored values that its rows lack, except those whose rows were deleted.
-    pub(super) fn fill(&self, source: Teller, episode: &mut Episode, stored: &[Episode]) {
+    pub(super) fn fill(&self, source: FactSource, episode: &mut Episode, stored: &[Episode]) {
         let (status, placement, provider) =
             (episode.legal_status, episode.placement, episode.provider);
         stored.iter().for_each(|earlier| episodes::fill(episode, earlier));
         // The row that gave an old episode its value may have ended before the period of the extract.
         let started_on = Some(episode.started_on);
         let is_deleted = |table| {
-            source == Teller::Ssd
+            source == FactSource::Ssd
                 && self.has_all_rows(table)
                 && started_on >= self.refresh.complete_from(table)
         };

@@ -50,7 +50,7 @@ pub struct LastRow {
 }
 
 impl LastRow {
-    /// Keeps the facts that [`remember`] reads.
+    /// Keeps the facts that [`carry_history`] reads.
     #[must_use]
     pub fn of(facts: &[SourceFact], known_on: NaiveDate) -> Self {
         let read = [

@@ -5,7 +5,7 @@
 //! that is declared complete replaces all of them, except those that ended before its period of six years.
 
 use chrono::NaiveDate;
-use permanence_core::care::{CareHistory, Teller};
+use permanence_core::care::{CareHistory, FactSource};
 
 use super::Merging;
 use super::complete::{OF_FACTS, first_replaced};
@@ -24,7 +24,7 @@ use crate::unread::column_of;
 impl Merging<'_> {
     pub(super) fn extracted(
         &mut self,
-        source: Teller,
+        source: FactSource,
         mut stored: CareHistory,
         mut new: CareHistory,
     ) -> CareHistory {
@@ -70,7 +70,7 @@ impl Merging<'_> {
         let delivered = self.refresh.deliveries.get(&piece).filter(|_| is_shown).map(|it| it.to);
         let Some(drawn_on) = has.iter().filter_map(|it| it.source.known_on).max().or(delivered)
         else {
-            let is_listed = self.refresh.declared.complete && child.is_in(Teller::Ssd);
+            let is_listed = self.refresh.declared.complete && child.is_in(FactSource::Ssd);
             self.keep(piece, before);
             if is_episodes && is_listed && has_recent {
                 self.line(table, Rule::RecordAbsent, Action::StoredDataKept);

@@ -8,7 +8,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use chrono::NaiveDate;
-use permanence_core::care::{EndReason, Placement, Placements, Provider, Teller};
+use permanence_core::care::{EndReason, FactSource, Placement, Placements, Provider};
 use permanence_core::contract::fact;
 use sha2::{Digest as _, Sha256};
 
@@ -126,7 +126,7 @@ impl Families {
 impl Member {
     /// The family of a child who was adopted, and is back in care, may be the birth family.
     fn of(child: &Child, openness: Openness, today: NaiveDate) -> Option<Self> {
-        let history = child.history_of(Teller::Ssd).filter(|_| !child.families.is_empty())?;
+        let history = child.history_of(FactSource::Ssd).filter(|_| !child.families.is_empty())?;
         let episodes = &history.episodes;
         let was_adopted = episodes.iter().any(|it| it.end.is_some_and(EndReason::is_adoption));
         if was_adopted || in_care_since(child).is_none() {

@@ -2,7 +2,7 @@
 //! return or an SSD extract.
 
 use chrono::NaiveDate;
-use permanence_core::care::{Delivery, Teller};
+use permanence_core::care::{Delivery, FactSource};
 
 use super::{Merging, Refresh};
 use crate::delivered::Piece;
@@ -52,13 +52,13 @@ impl Refresh {
 
     /// An SSD extract has every child only if the sender says so.
     fn brings_complete(&self, piece: Piece) -> Option<&Delivery> {
-        let is_complete = self.declared.complete || piece.table.source() != Teller::Ssd;
+        let is_complete = self.declared.complete || piece.table.source() != FactSource::Ssd;
         self.deliveries.get(&piece).filter(|_| is_complete)
     }
 
     fn complete_to(&self, piece: Piece) -> Option<NaiveDate> {
         let last = piece.last_day(&self.after);
-        if piece.table.source() == Teller::Ssd && self.brings_complete(piece).is_none() {
+        if piece.table.source() == FactSource::Ssd && self.brings_complete(piece).is_none() {
             return last.min(self.earlier.tables.get(IN_CARE).map(|it| it.to));
         }
         last
@@ -67,7 +67,7 @@ impl Refresh {
 
 impl Merging<'_> {
     /// Reports a child whom a source has in care, if this import brings that source's table without them.
-    pub fn report_absence(&mut self, source: Teller) {
+    pub fn report_absence(&mut self, source: FactSource) {
         let mut tables = self.refresh.tables_in_care();
         let Some(piece) = tables.find(|it| it.table.source() == source) else { return };
         let is_reported = (self.issues.iter())

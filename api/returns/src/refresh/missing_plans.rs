@@ -4,7 +4,7 @@
 //! table looks the same, so the table as a whole is judged first.
 
 use chrono::{Months, NaiveDate};
-use permanence_core::care::{LegalStatus, Teller};
+use permanence_core::care::{FactSource, LegalStatus};
 use permanence_core::contract::fact;
 
 use super::losses::MANY;
@@ -102,7 +102,7 @@ pub(super) fn says_none(facts: &[SourceFact]) -> bool {
 
 /// The first day in the extract of a time in care that has not ended. Short breaks need no plan.
 pub(crate) fn in_care_since(child: &Child) -> Option<NaiveDate> {
-    let latest_first = child.history_of(Teller::Ssd)?.episodes.iter().rev();
+    let latest_first = child.history_of(FactSource::Ssd)?.episodes.iter().rev();
     let present = latest_first.take_while(|it| {
         left_care_on(it).is_none() && !it.legal_status.is_some_and(LegalStatus::is_short_breaks)
     });

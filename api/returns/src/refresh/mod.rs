@@ -19,7 +19,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use chrono::NaiveDate;
-use permanence_core::care::{CareHistory, Coverage, Episode, Teller};
+use permanence_core::care::{CareHistory, Coverage, Episode, FactSource};
 
 pub use complete::Declared;
 pub use earlier::{LastRow, carry_history};
@@ -113,13 +113,13 @@ impl Refresh {
 
 impl Merging<'_> {
     /// The child's history according to one source, after the import.
-    pub fn history(&mut self, source: Teller, stored: CareHistory) -> CareHistory {
+    pub fn history(&mut self, source: FactSource, stored: CareHistory) -> CareHistory {
         let mut new = self.child.history_of(source).cloned().unwrap_or_default();
         for episode in &mut new.episodes {
             self.fill(source, episode, &stored.episodes);
         }
         match source {
-            Teller::Ssda903 => self.returned(stored, new),
+            FactSource::Ssda903 => self.returned(stored, new),
             _ => self.extracted(source, stored, new),
         }
     }

@@ -1,7 +1,7 @@
 //! Decides what the SSD's optional tables replace for one child. They are stored only for a child in care.
 
 use chrono::{Months, NaiveDate};
-use permanence_core::care::Teller;
+use permanence_core::care::FactSource;
 use permanence_core::contract::fact;
 
 use super::missing_plans::in_care_since;
@@ -99,7 +99,7 @@ impl Merging<'_> {
     /// The child's group of siblings, and the times with them; `None` if the stored row stays.
     fn family(&self) -> Option<Vec<SourceFact>> {
         let (child, refresh) = (self.child, self.refresh);
-        child.history_of(Teller::Ssd)?.episodes.last()?;
+        child.history_of(FactSource::Ssd)?.episodes.last()?;
         let has_none = in_care_since(child).is_none()
             || !child.families.is_empty()
             || self.has_all_rows(Table::SsdFamily);

@@ -4,7 +4,7 @@
 //! that a plan has begun or changed, and the stored row of the table keeps what the extracts have shown.
 
 use chrono::{Days, Months, NaiveDate};
-use permanence_core::care::{Teller, is_same_plan};
+use permanence_core::care::{FactSource, is_same_plan};
 use permanence_core::contract::fact;
 use serde::{Deserialize, Serialize};
 use serde_json::json;
@@ -232,7 +232,7 @@ impl Merging<'_> {
     }
 
     fn left_care_on(&self) -> Option<NaiveDate> {
-        self.child.history_of(Teller::Ssd)?.episodes.iter().filter_map(left_care_on).max()
+        self.child.history_of(FactSource::Ssd)?.episodes.iter().filter_map(left_care_on).max()
     }
 }
 

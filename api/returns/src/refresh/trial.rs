@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
 use chrono::NaiveDate;
-use permanence_core::care::{CareHistory, CollectionYear, Teller};
+use permanence_core::care::{CareHistory, CollectionYear, FactSource};
 
 use super::complete::{OF_FACTS, first_replaced};
 use super::families::{Families, Members, Openness};
@@ -118,7 +118,7 @@ impl Trial {
     }
 
     /// Adds a child of the files, with its stored history from one source.
-    pub fn add(&mut self, child: &Child, source: Teller, stored: &CareHistory) {
+    pub fn add(&mut self, child: &Child, source: FactSource, stored: &CareHistory) {
         let Some(new) = child.history_of(source) else { return };
         for piece in self.refresh.deliveries.keys().filter(|it| it.table.source() == source) {
             let (mut had, has) = (dated::of(stored, *piece), dated::of(new, *piece));
@@ -145,7 +145,7 @@ impl Trial {
                 balance.losses.extend(latest.map(|day| (*day, has.len() < had.len())));
             }
         }
-        if let (Teller::Ssd, Some(old), Some(new)) =
+        if let (FactSource::Ssd, Some(old), Some(new)) =
             (source, stored.episodes.last(), new.episodes.last())
         {
             if old.legal_status.is_some() {
@@ -179,7 +179,7 @@ impl Trial {
 
     /// Whether the loss of a value would count for this child. It is normal for values to end when a child leaves care.
     fn can_lose_value(&self, child: &Child, table: Table) -> bool {
-        let last = child.history_of(Teller::Ssd).and_then(|it| it.episodes.last());
+        let last = child.history_of(FactSource::Ssd).and_then(|it| it.episodes.last());
         self.refresh.proves_absence(table, child) && last.and_then(left_care_on).is_none()
     }
 
@@ -187,7 +187,7 @@ impl Trial {
     pub fn add_open(
         &mut self,
         child: &Child,
-        source: Teller,
+        source: FactSource,
         stored: &CareHistory,
         behind: &Behind,
     ) {
@@ -265,7 +265,7 @@ impl Trial {
         if named.is_some() && named < stored {
             return Some(Rule::ExtractOlder.into());
         }
-        let is_complete = self.refresh.declared.complete && piece.table.source() == Teller::Ssd;
+        let is_complete = self.refresh.declared.complete && piece.table.source() == FactSource::Ssd;
         let to = self.refresh.deliveries.get(&piece).map(|it| it.to);
         let seems_newer = (stored.is_some() && named > stored)
             || (is_complete && to >= piece.last_day(&self.refresh.earlier));

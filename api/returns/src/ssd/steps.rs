@@ -3,7 +3,7 @@
 //! system, a row has ticks instead, and its end is the end of the plan.
 
 use chrono::NaiveDate;
-use permanence_core::care::Teller;
+use permanence_core::care::FactSource;
 
 use super::permanence::{PLAN, PLAN_ENDED, PLAN_STARTED};
 use crate::dates::{self, DateCell};
@@ -42,7 +42,7 @@ pub(crate) fn open_last_step(rows: &mut [ReferencedRow<'_>], ledger: &Ledger) ->
 
 /// Removes the plan that [`open_last_step`] added, if its step belongs to an earlier time in care.
 pub(crate) fn drop_earlier_step(child: &mut Child, ended_on: NaiveDate) {
-    let has_episodes = child.history_of(Teller::Ssd).is_some_and(|it| !it.episodes.is_empty());
+    let has_episodes = child.history_of(FactSource::Ssd).is_some_and(|it| !it.episodes.is_empty());
     if has_episodes && in_care_since(child).is_none_or(|since| ended_on < since) {
         child.facts.retain(|it| it.list != Table::SsdClaCarePlan.name());
         (child.has_temporary_plan, child.plan_started_on) = (false, None);

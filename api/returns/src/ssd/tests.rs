@@ -1,5 +1,5 @@
 #![allow(clippy::unwrap_used)]
-use permanence_core::care::{CareHistory, LegalStatus, Placement, Teller};
+use permanence_core::care::{CareHistory, FactSource, LegalStatus, Placement};
 use serde_json::json;
 
 use crate::report::Rule;
@@ -24,7 +24,7 @@ fn reading(files: &[(&str, &str)]) -> Reading {
 
 fn history<'a>(reading: &'a Reading, child: &str) -> &'a CareHistory {
     let child = reading.children.get(child).unwrap();
-    child.others.get(&Teller::Ssd).unwrap()
+    child.others.get(&FactSource::Ssd).unwrap()
 }
 
 #[test]

@@ -32,7 +32,7 @@ use permanence_store::{CaseScope, Conn, StoreError};
 use self::chairs::Chairing;
 use self::claims::Claim;
 use self::grounds::{Grounds, OwnClaims};
-use self::readers::{AccessList, Ways, Withheld, withheld, withheld_by};
+use self::readers::{AcceptedAccess, AccessList, Withheld, withheld, withheld_by};
 use self::record::Loan;
 use self::sealed::Sealed;
 use self::store::{case_ids_within, excluded_case_ids, remaining_cases};
@@ -92,8 +92,7 @@ impl Preloaded {
 }
 
 impl Limits {
-    /// Loads the caller's limits for an operation that needs this permission. `about` is the record in the request's path. `list`
-    /// is the caller's [`AccessList`], if the request has already loaded it.
+    /// Loads the caller's limits for an operation that needs this permission. `about` is the record in the request's path.
     pub fn of<'a>(
         services: &'a Services,
         council: &'a CouncilCode,
@@ -162,9 +161,12 @@ impl Limits {
                     }),
                 };
                 let post = principal.reach(Right::ImportsWrite).is_none();
-                let changing = Ways { post, emergency: false, reading: false };
-                let ways =
-                    if right.is_for_emergencies() { Ways { post, ..Ways::ALL } } else { changing };
+                let changing = AcceptedAccess { post, emergency: false, reading: false };
+                let ways = if right.is_for_emergencies() {
+                    AcceptedAccess { post, ..AcceptedAccess::ALL }
+                } else {
+                    changing
+                };
                 let Grounds { list, guards, claims, .. } = &*grounds;
                 let Withheld { hidden, sealed, read_only, lent, .. } =
                     withheld_by(conn, council, person, list, guards, ways, changing).await?;
@@ -366,7 +368,7 @@ pub async fn hidden_cases(
     services: &Services,
     council: &CouncilCode,
     person: &str,
-    ways: Ways,
+    ways: AcceptedAccess,
 ) -> Result<Vec<CaseId>, ServiceError> {
     let now = services.now();
     let read = async |conn: &mut Conn| withheld(conn, council, person, now, ways).await;

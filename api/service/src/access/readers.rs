@@ -31,14 +31,14 @@ pub enum Access {
 
 /// Which kinds of access to a restricted case are accepted besides a grant: a post on the case, emergency access, or a loan.
 #[derive(Debug, Clone, Copy)]
-pub struct Ways {
+pub struct AcceptedAccess {
     pub post: bool,
     pub emergency: bool,
     /// A loan of the case that allows only reading.
     pub reading: bool,
 }
 
-impl Ways {
+impl AcceptedAccess {
     pub const ALL: Self = Self { post: true, emergency: true, reading: true };
     /// Only access that does not expire soon, as is needed to give a person a task.
     pub const LASTING: Self = Self { post: true, emergency: false, reading: false };
@@ -71,7 +71,7 @@ pub struct Guard {
 
 impl Guard {
     #[must_use]
-    pub fn access(&self, person: &str, ways: Ways) -> &Access {
+    pub fn access(&self, person: &str, ways: AcceptedAccess) -> &Access {
         let mut current = self.current().filter(|it| it.person == person);
         if self.gone.contains(person) || current.clone().any(|it| it.excluded) {
             &Access::Hidden
@@ -85,14 +85,16 @@ impl Guard {
     }
 
     #[must_use]
-    pub fn admits(&self, person: &str, ways: Ways) -> bool {
+    pub fn admits(&self, person: &str, ways: AcceptedAccess) -> bool {
         *self.access(person, ways) != Access::Hidden
     }
 
     /// What the person's loans of the case allow.
     #[must_use]
     pub fn loan(&self, person: &str) -> Option<Loan> {
-        let own = self.current().filter(|it| it.person == person && self.admits(person, Ways::ALL));
+        let own = self
+            .current()
+            .filter(|it| it.person == person && self.admits(person, AcceptedAccess::ALL));
         own.filter_map(|it| it.loan).max_by_key(|it| *it == Loan::Write)
     }
 
@@ -113,12 +115,14 @@ impl Guard {
     #[must_use]
     pub fn readers(&self) -> BTreeSet<&String> {
         let people = self.named.iter().chain(self.grants.iter().map(|it| &it.person));
-        people.filter(|it| self.admits(it, Ways::LASTING)).collect()
+        people.filter(|it| self.admits(it, AcceptedAccess::LASTING)).collect()
     }
 
     /// The people who have access through a post that no one who manages access has reviewed.
     pub fn unchecked(&self) -> impl Iterator<Item = &String> {
-        self.added.iter().filter(|it| self.follows_post(it) && self.admits(it, Ways::LASTING))
+        self.added
+            .iter()
+            .filter(|it| self.follows_post(it) && self.admits(it, AcceptedAccess::LASTING))
     }
 
     /// Whether a person has access through their post on the case. If they have ever had a grant, only their grants count, so
@@ -131,12 +135,12 @@ impl Guard {
     }
 }
 
-/// Whether one person's grants and exclusions on a case decide their access to it, whichever [`Ways`] are accepted and whomever
+/// Whether one person's grants and exclusions on a case decide their access to it, whichever [`AcceptedAccess`] are accepted and whomever
 /// the case names. That needs an exclusion or a lasting grant that applies now, and nothing that ends with a post.
 pub(super) fn grants_decide(own: &[CaseAccess], now: DateTime<Utc>) -> bool {
     let mut current = own.iter().filter(|it| it.is_current(now));
     current.clone().all(|it| !it.grant.ends_with_post)
-        && current.any(|it| it.excluded || Ways::LASTING.include(it))
+        && current.any(|it| it.excluded || AcceptedAccess::LASTING.include(it))
 }
 
 /// The guards of those cases that are restricted, or have had a grant or an exclusion.
@@ -172,7 +176,7 @@ pub async fn withheld(
     council: &CouncilCode,
     person: &str,
     now: DateTime<Utc>,
-    ways: Ways,
+    ways: AcceptedAccess,
 ) -> Result<Withheld, StoreError> {
     let list = access_list_of(conn, council, person, local_day(now)).await?;
     let guards = guards_for_person(conn, council, person, &list, now).await?;
@@ -187,8 +191,8 @@ pub(super) fn withheld_by<'a>(
     person: &'a str,
     list: &'a AccessList,
     guards: &'a Guards,
-    ways: Ways,
-    changing: Ways,
+    ways: AcceptedAccess,
+    changing: AcceptedAccess,
 ) -> BoxFuture<'a, Result<Withheld, StoreError>> {
     Box::pin(async move {
         let mut hidden: BTreeSet<CaseId> = list.0.iter().filter_map(|(id, _)| *id).collect();

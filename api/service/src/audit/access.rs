@@ -16,7 +16,7 @@ use crate::external::store::external_ref_find;
 use crate::{Caller, ServiceError, Services};
 
 /// The records that a request names.
-pub struct Named {
+pub struct RequestedRecords {
     /// Ids of any kind.
     pub ids: Vec<AnyId>,
     /// Ids of other systems.
@@ -53,7 +53,7 @@ pub async fn record_disclosure(
 pub async fn record_refusal(
     services: &Services,
     caller: &Caller,
-    mut named: Named,
+    mut named: RequestedRecords,
     lacks_permission: bool,
 ) -> Result<BTreeSet<CaseId>, ServiceError> {
     let council = &caller.council;

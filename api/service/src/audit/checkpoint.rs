@@ -45,7 +45,7 @@ pub struct Checkpoint {
 
 /// The result of comparing a checkpoint with the audit chain.
 #[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub enum Found {
+pub enum CheckpointMatch {
     /// The chain has the checkpoint's event, at this position.
     Event(i64),
     /// The chain has another event at that position, or none.
@@ -65,31 +65,33 @@ impl Checkpoint {
 
     /// Compares the checkpoint with the stored hash of its event. Only a verification of the chain shows that the stored hash is
     /// right.
-    pub async fn find(&self, store: &Store) -> Result<Found, StoreError> {
+    pub async fn find(&self, store: &Store) -> Result<CheckpointMatch, StoreError> {
         let is_own = |event: &AuditEvent| hex::encode(&event.hash) == self.hash;
         let Some(position) = self.position else {
             let mut after = 0;
             loop {
                 let events = self.events(store, after, PAGE).await?;
                 match (events.iter().find(|event| is_own(event)), events.last()) {
-                    (Some(event), _) => return Ok(Found::Event(event.seq)),
+                    (Some(event), _) => return Ok(CheckpointMatch::Event(event.seq)),
                     (None, Some(last)) => after = last.seq,
-                    (None, None) => return Ok(Found::Other),
+                    (None, None) => return Ok(CheckpointMatch::Other),
                 }
             }
         };
         let event = match self.events(store, position - 1, 1).await {
             // A row with several events was altered, and cannot be parsed.
-            Err(StoreError::Corrupt(_) | StoreError::Document(_)) => return Ok(Found::Other),
+            Err(StoreError::Corrupt(_) | StoreError::Document(_)) => {
+                return Ok(CheckpointMatch::Other);
+            }
             events => events?.pop(),
         };
-        let Some(event) = event else { return Ok(Found::End) };
+        let Some(event) = event else { return Ok(CheckpointMatch::End) };
         Ok(match event.last_kept_seq() {
-            _ if event.seq == position && is_own(&event) => Found::Event(position),
+            _ if event.seq == position && is_own(&event) => CheckpointMatch::Event(position),
             Some(last_kept) if last_kept < position && position < event.seq => {
-                Found::Gap { recovered_at: event.occurred_at, last_kept }
+                CheckpointMatch::Gap { recovered_at: event.occurred_at, last_kept }
             }
-            _ => Found::Other,
+            _ => CheckpointMatch::Other,
         })
     }
 

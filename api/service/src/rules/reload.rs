@@ -12,7 +12,7 @@ use permanence_store::ids::BookingId;
 
 use super::dropped::dropped;
 use super::kept::record;
-use crate::board::Board;
+use crate::board::CaseCache;
 use crate::kept::CouncilCaches;
 use crate::{BookingVersion, ServiceError, Services};
 
@@ -28,9 +28,9 @@ pub struct Reloads {
 struct Rules {
     councils: Councils,
     kept: Arc<CouncilCaches>,
-    settled: Arc<Board<Vec<BookingId>>>,
+    settled: Arc<CaseCache<Vec<BookingId>>>,
     settled_for_good: Arc<Mutex<BTreeSet<BookingVersion>>>,
-    followed_up: Arc<Board<()>>,
+    followed_up: Arc<CaseCache<()>>,
 }
 
 #[derive(Debug, thiserror::Error)]

@@ -8,7 +8,7 @@ use chrono::{DateTime, NaiveDateTime, Utc};
 use clap::Args;
 use itertools::Itertools as _;
 use permanence_case_file::redactions::review::{Doubt, Review};
-use permanence_case_file::redactions::waiting::Waiting;
+use permanence_case_file::redactions::waiting::MissingEntry;
 use permanence_store::ids::RedactionId;
 
 use super::{Failure, Logs, now};
@@ -44,7 +44,7 @@ pub(super) struct Options {
 }
 
 impl Options {
-    fn applies(&self, entry: &Waiting) -> bool {
+    fn applies(&self, entry: &MissingEntry) -> bool {
         self.apply.contains(&entry.id)
             || self.confirm.contains(&entry.id)
             || (has_all(&self.apply)
@@ -53,13 +53,13 @@ impl Options {
                 && !self.reject.contains(&entry.id))
     }
 
-    fn rejects(&self, entry: &Waiting) -> bool {
+    fn rejects(&self, entry: &MissingEntry) -> bool {
         self.reject.contains(&entry.id)
             || (has_all(&self.reject) && self.is_in_time(entry) && !self.applies(entry))
     }
 
     /// Whether an entry is in the period that the options name. An entry without a time is in no period.
-    fn is_in_time(&self, entry: &Waiting) -> bool {
+    fn is_in_time(&self, entry: &MissingEntry) -> bool {
         let at = entry.done().0;
         at >= self.from && self.to.is_none_or(|to| at.is_some_and(|at| at < to))
     }
@@ -151,7 +151,7 @@ async fn conclude(
     let (store, council) = (logs.store, &review.council);
     let left = logs.review(council).await?;
     // Once a new period has begun, a removal that still waits would be mistaken for the entry of a copy of the server.
-    if left.waiting.iter().any(Waiting::stops_start) {
+    if left.waiting.iter().any(MissingEntry::stops_start) {
         if options.accept_loss {
             logs.fail(
                 "--accept-loss",

@@ -5,7 +5,7 @@ use calamine::{Data, Range};
 use chrono::NaiveDate;
 use itertools::Itertools as _;
 use permanence_drift::weekly::notes::Delay;
-use permanence_drift::weekly::snapshot::{Listed, Snapshot};
+use permanence_drift::weekly::snapshot::{Snapshot, SnapshotChild};
 use permanence_pages::{Cell, Sheet};
 use serde::{Deserialize, Serialize};
 
@@ -27,7 +27,7 @@ enum Line {
     Overtaken(Delay),
     /// The report that this one was compared with, without its children, and whether it has all of them.
     Before(Snapshot, bool),
-    ChildBefore(String, Box<Listed>),
+    ChildBefore(String, Box<SnapshotChild>),
     OwnTexts(Vec<String>),
 }
 

@@ -1,6 +1,6 @@
 //! Writes `permanence report` as an HTML page: the weekly page, then the imported files and their problems.
 
-use permanence_core::care::Teller;
+use permanence_core::care::FactSource;
 use permanence_core::weekly::long_date;
 use permanence_drift::weekly::page::{PageOne, tally};
 use permanence_imports::summary::place;
@@ -43,7 +43,7 @@ pub(super) fn page(report: &Report, weekly: &PageOne<'_>) -> Document {
 fn files(report: &Report) -> Vec<Vec<Text>> {
     let is_main = |table: Table| {
         let is_like = |main: Table| main.in_source(table.source()) == Some(table);
-        table.source() == Teller::AnnexA || is_like(Table::Episodes) || is_like(Table::Reviews)
+        table.source() == FactSource::AnnexA || is_like(Table::Episodes) || is_like(Table::Reviews)
     };
     let row = |it: &Section| {
         let table = it.table.filter(|table| Format::get().is_kept(*table))?;

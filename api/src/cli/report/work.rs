@@ -9,14 +9,14 @@ use std::time::Duration;
 use indicatif::ProgressBar;
 use itertools::Itertools as _;
 use permanence_core::care::CollectionYear;
-use permanence_drift::weekly::notes::Carried;
+use permanence_drift::weekly::notes::CarriedFromLastReport;
 use permanence_drift::weekly::service::{References, WeeklyQuestion, weekly_after};
 use permanence_host::plugins::{Council, Councils, from_document};
 use permanence_http::app::AppState;
 use permanence_http::auth::Authenticator;
 use permanence_imports::record::{Import, ImportStatus, IssueFilter};
 use permanence_imports::service;
-use permanence_imports::service::{Arriving, ImportResult, Progress};
+use permanence_imports::service::{ImportResult, IncomingUpload, Progress};
 use permanence_imports::summary::{PRINTED_NOTICES, counted};
 use permanence_imports::work::work_and_list_plans;
 use permanence_os::files::{TEMPORARY_VARIABLE, remove_temporary};
@@ -245,7 +245,7 @@ async fn report(
     let (running, overtaken) = (typed.delays(), typed.overtaken.clone());
     let delays =
         running.iter().map(|it| (it, newest)).chain(overtaken.iter().map(|it| (it, compared)));
-    let carried = Carried { earlier: compared, delays: &delays.collect_vec() };
+    let carried = CarriedFromLastReport { earlier: compared, delays: &delays.collect_vec() };
     let compute = async || Ok(weekly_after(context, question.clone(), &references, carried).await?);
     answers::drop_superseded(context, &mut typed, &references, &policy, as_of, compute).await?;
     problems.extend(answers::import(context, &mut typed, &references).await?);
@@ -281,7 +281,7 @@ async fn upload(
     declared: Declared,
 ) -> Result<Import, Failure> {
     let CouncilContext { services, caller, .. } = context;
-    let mut arriving = Arriving::begin(services, caller)?;
+    let mut arriving = IncomingUpload::begin(services, caller)?;
     arriving.declared = declared;
     arriving.map(mapping).map_err(with_faults)?;
     let mut chunk = vec![0; 1 << 16];
@@ -301,7 +301,7 @@ async fn upload(
     }
     let hash = arriving.complete().await?;
     let created =
-        service::create_of(services, caller, arriving, hash, false, Idempotent::unkeyed());
+        service::create_from_upload(services, caller, arriving, hash, false, Idempotent::unkeyed());
     match created.await.map_err(with_faults)? {
         Creation::New(import) => Ok(import),
         Creation::Again(_) => Err("the temporary database is not empty".into()),

@@ -9,7 +9,7 @@ use itertools::Itertools as _;
 use permanence_core::Capability;
 use permanence_core::story::Standing;
 use permanence_host::plugins::problem::LoadProblem;
-use permanence_host::plugins::{self, Asked, Council, LibraryConfig, PluginsConfig};
+use permanence_host::plugins::{self, Council, EditionQuestion, LibraryConfig, PluginsConfig};
 use permanence_panel::letters::sample::rulebook_errors;
 use permanence_play::stories::{self, Book};
 use permanence_play::trial::errors_of_code;
@@ -108,8 +108,10 @@ pub(super) fn prove(
     let examples = match lacks_code {
         true => compiled.run_examples(),
         false => compiled.run_examples_with(|policy, case, question| {
-            let asked =
-                Asked { edition: policy.rulebook.edition.id.clone(), question: question.clone() };
+            let asked = EditionQuestion {
+                edition: policy.rulebook.edition.id.clone(),
+                question: question.clone(),
+            };
             council.evaluate_clause_here(&case.clause, &asked).map_err(|error| error.to_string())
         }),
     };
@@ -118,7 +120,7 @@ pub(super) fn prove(
     }
     for policy in compiled.policy.editions().iter().filter(|_| !lacks_code) {
         let errors = errors_of_code(policy, |clause, question| {
-            let asked = Asked { edition: policy.rulebook.edition.id.clone(), question };
+            let asked = EditionQuestion { edition: policy.rulebook.edition.id.clone(), question };
             council.evaluate_clause_here(clause, &asked).map(drop).map_err(|it| it.to_string())
         })?;
         if !errors.is_empty() {

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use std::io::Write;
 
 use itertools::Itertools as _;
-use permanence_core::contract::{Acts, effects, fact, origin};
+use permanence_core::contract::{ClauseEffect, effects, fact, origin};
 use permanence_core::facts::FactType;
 use permanence_core::rulebook::{Clause, Policy, ProcessStep, Rule};
 use permanence_core::vocabulary::Supplier;
@@ -98,7 +98,7 @@ fn works_with_returns(policy: &Policy, clause: &Clause) -> bool {
         policy.dictionary().vocabulary().supplier(name.as_str()) == Some(Supplier::CareHistory)
             || [fact::AGE, fact::DATE_OF_BIRTH].contains(&name.as_str())
     };
-    effects(policy, &clause.id).contains(&Acts::WeeklyList)
+    effects(policy, &clause.id).contains(&ClauseEffect::WeeklyList)
         && policy.rules_of(&clause.id).all(|rule| rule.step.is_none())
         && policy.facts_of(&clause.id).iter().filter(|it| !is_technical(it)).all(is_in_return)
 }

@@ -12,7 +12,7 @@ use clap::Args;
 use itertools::Itertools as _;
 use permanence_core::CouncilCode;
 use permanence_core::care::CollectionYear;
-use permanence_drift::comparisons::service::{self, Side, Two};
+use permanence_drift::comparisons::service::{self, PolicyPair, Side};
 use permanence_drift::comparisons::views::PolicyComparison;
 use permanence_host::plugins::{FileKind, LibraryConfig, MAX_RULEBOOK_BYTES};
 use permanence_service::config::Config;
@@ -141,7 +141,7 @@ fn in_files(
     let compare = async |context: &CouncilContext| {
         work::import_and_warn(context, &options.returns, options.year).await?;
         let as_of = options.as_of.unwrap_or_else(|| context.services.today());
-        let two = Two::of_draft(Side::new(&context.council, None, as_of, "")?, as_of);
+        let two = PolicyPair::of_draft(Side::new(&context.council, None, as_of, "")?, as_of);
         let compared = service::draft(context, Vec::new(), &two, draft, options.edition.as_deref());
         let compared = compared.await.map_err(|error| match error {
             ServiceError::Invalid(faults) => {

@@ -17,7 +17,7 @@ use permanence_host::plugins::Councils;
 use permanence_http::Configure;
 use permanence_http::app::AppState;
 use permanence_http::auth::{Authenticator, DevelopmentKey, Minted};
-use permanence_http::server::build_server_with;
+use permanence_http::server::build_plain_server;
 use permanence_service::config::Config;
 use permanence_service::rights::Role;
 use permanence_store::clock::Clock;
@@ -67,7 +67,7 @@ async fn serve_routes(routes: Configure) -> Served {
         .expect("the journal opens");
     let listener = TcpListener::bind("127.0.0.1:0").expect("a port");
     let address = format!("http://{}", listener.local_addr().expect("an address"));
-    let server = build_server_with(state, listener, routes).expect("the server starts");
+    let server = build_plain_server(state, listener, routes).expect("the server starts");
     actix_web::rt::spawn(server);
     Served { address, key, client: reqwest::Client::new(), _folder: folder }
 }

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use super::{GROUPS, Settled, Teller, Told, day, reviews};
+use super::{ChosenFact, FactSource, GROUPS, SourcedValue, day, reviews};
 use crate::scope::{Scope, Scoped};
 use crate::vocabulary::Vocabulary;
 
@@ -12,7 +12,7 @@ const HAS_PLAN: &str = "has_permanence_plan";
 const MATCHED: &str = "matched_on";
 const SECOND: &str = "second_statutory_review_on";
 
-type Facts = BTreeMap<String, Settled>;
+type Facts = BTreeMap<String, ChosenFact>;
 
 pub(super) fn correct(settled: &mut Facts) {
     earlier_time_in_care(settled);
@@ -26,19 +26,19 @@ pub(super) fn correct(settled: &mut Facts) {
 }
 
 fn value<'a>(settled: &'a Facts, name: &str) -> Option<&'a Value> {
-    settled.get(name).map(|fact| &fact.told.value)
+    settled.get(name).map(|fact| &fact.sourced.value)
 }
 
 /// Drops the facts of a list that is older than the present time in care, because they describe an earlier time in care.
 fn earlier_time_in_care(settled: &mut Facts) {
-    let began = settled.get("became_looked_after_on").filter(|it| !it.told.may_be_earlier);
-    let Some(began) = began.and_then(|it| day(&it.told.value)) else { return };
+    let began = settled.get("became_looked_after_on").filter(|it| !it.sourced.may_be_earlier);
+    let Some(began) = began.and_then(|it| day(&it.sourced.value)) else { return };
     let shared = Vocabulary::shared();
     settled.retain(|name, it| {
         // These facts are merged from several sources, so no single list makes them out of date.
         let is_merged = GROUPS.iter().any(|group| group.contains(&name.as_str()))
             || reviews::NAMES.contains(&name.as_str());
-        let is_old = it.by.is_import() && it.told.known_on < began;
+        let is_old = it.by.is_import() && it.sourced.known_on < began;
         !is_old || is_merged || shared.scope(Scoped::Facts, name) == Some(Scope::Child)
     });
 }
@@ -47,12 +47,12 @@ fn earlier_time_in_care(settled: &mut Facts) {
 /// adoption.
 fn plan(settled: &mut Facts) {
     if value(settled, "permanence_plan_on").and_then(day).is_some() {
-        let is_inferred = |it: &Settled| matches!(it.by, Teller::Api | Teller::Ssda903);
-        if settled.get(HAS_PLAN).is_some_and(|it| it.told.value == false || is_inferred(it)) {
+        let is_inferred = |it: &ChosenFact| matches!(it.by, FactSource::Api | FactSource::Ssda903);
+        if settled.get(HAS_PLAN).is_some_and(|it| it.sourced.value == false || is_inferred(it)) {
             settled.remove(HAS_PLAN);
         }
     } else if value(settled, HAS_PLAN).is_some_and(|it| it == false)
-        && let Some(decided) = settled.get("shobpa_decision").filter(|it| it.told.value == true)
+        && let Some(decided) = settled.get("shobpa_decision").filter(|it| it.sourced.value == true)
     {
         settled.insert(HAS_PLAN.to_owned(), decided.clone());
     }
@@ -66,8 +66,8 @@ fn second_review(settled: &mut Facts) {
     let Some(list) = settled.get(reviews::LIST) else { return };
     if settled.contains_key(reviews::FROM) {
         settled.remove(SECOND);
-    } else if let Some(on) = list.told.value.get(1).and_then(|review| review.get("reviewOn")) {
-        let told = Told { value: on.clone(), ..list.told.clone() };
-        settled.insert(SECOND.to_owned(), Settled { by: list.by, told });
+    } else if let Some(on) = list.sourced.value.get(1).and_then(|review| review.get("reviewOn")) {
+        let sourced = SourcedValue { value: on.clone(), ..list.sourced.clone() };
+        settled.insert(SECOND.to_owned(), ChosenFact { by: list.by, sourced });
     }
 }

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use chrono::NaiveDate;
 use serde_json::{Value, json};
 
-use super::{Account, Settled, Teller, Told, choose, day, ranked};
+use super::{Account, ChosenFact, FactSource, SourcedValue, choose, day, ranked};
 
 pub(super) const LIST: &str = "reviews";
 pub(super) const FROM: &str = "reviews_known_from";
@@ -24,7 +24,7 @@ const SAME_WITHIN_DAYS: i64 = 7;
 /// The reviews of one source, and the days for which it lists all of them.
 #[derive(Debug, Clone)]
 struct SourceReviews {
-    by: Teller,
+    by: FactSource,
     known_on: NaiveDate,
     held: Vec<Value>,
     /// `None` means from the first day in care.
@@ -32,22 +32,22 @@ struct SourceReviews {
     to: NaiveDate,
 }
 
-pub(super) fn add(settled: &mut BTreeMap<String, Settled>, accounts: &[Account]) {
+pub(super) fn add(settled: &mut BTreeMap<String, ChosenFact>, accounts: &[Account]) {
     let mut known: Vec<SourceReviews> =
         ranked(accounts, &[LIST, FROM]).into_iter().filter_map(read).collect();
     // If another source has a review in this time in care, an empty cell of a list means "not filled in" and not "no review".
-    let began = settled.get("became_looked_after_on").and_then(|it| day(&it.told.value));
+    let began = settled.get("became_looked_after_on").and_then(|it| day(&it.sourced.value));
     let days = known.iter().flat_map(|it| &it.held).filter_map(held_on);
     let first = days.filter(|on| Some(*on) >= began).min().unwrap_or(NaiveDate::MAX);
-    known.retain(|it| it.by != Teller::AnnexA || !it.held.is_empty() || it.to < first);
+    known.retain(|it| it.by != FactSource::AnnexA || !it.held.is_empty() || it.to < first);
     // Sort the sources by the last day that they cover.
     known.sort_by_key(|known| known.to);
     let Some(all) = known.into_iter().reduce(join) else {
         return settled.extend(choose(accounts, &[TO]).into_values().map(|it| (TO.to_owned(), it)));
     };
     let mut set = |name: &str, value: Value| {
-        let told = Told { value, known_on: all.known_on, may_be_earlier: false };
-        settled.insert(name.to_owned(), Settled { by: all.by, told });
+        let sourced = SourcedValue { value, known_on: all.known_on, may_be_earlier: false };
+        settled.insert(name.to_owned(), ChosenFact { by: all.by, sourced });
     };
     if let Some(from) = all.from {
         set(FROM, json!(from));
@@ -61,7 +61,7 @@ pub(super) fn add(settled: &mut BTreeMap<String, Settled>, accounts: &[Account])
 fn read(account: &Account) -> Option<SourceReviews> {
     // A return that begins during the time in care and has no review still gives the first day that it covers.
     let list = account.facts.get(LIST).or_else(|| account.facts.get(FROM))?;
-    let on = |name: &str| account.facts.get(name).and_then(|told| day(&told.value));
+    let on = |name: &str| account.facts.get(name).and_then(|sourced| day(&sourced.value));
     Some(SourceReviews {
         by: account.by,
         known_on: list.known_on,

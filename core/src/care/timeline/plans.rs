@@ -10,7 +10,7 @@ use chrono::NaiveDate;
 use serde_json::{Value, json};
 
 use super::{Timeline, is_same_plan};
-use crate::care::{PlacementGroup, Settled, Teller, Told};
+use crate::care::{ChosenFact, FactSource, PlacementGroup, SourcedValue};
 use crate::contract::fact;
 use crate::scope::Scope;
 
@@ -46,7 +46,7 @@ pub struct PlanEntry {
     /// The kind of record.
     pub source: PlanSource,
     /// Where the record is from.
-    pub by: Teller,
+    pub by: FactSource,
     /// The details of a care event, such as `orders` and `contingency`.
     pub details: Value,
     /// For an entry from an Annex A list: the day of the last list that showed no plan.
@@ -66,7 +66,7 @@ pub struct Plan {
 
 impl PlanEntry {
     /// An entry without an end or details.
-    pub fn new(source: PlanSource, by: Teller, on: NaiveDate, option: Option<&str>) -> Self {
+    pub fn new(source: PlanSource, by: FactSource, on: NaiveDate, option: Option<&str>) -> Self {
         let option = option.map(str::to_owned);
         Self { on, ended_on: None, option, source, by, details: Value::Null, none_until: None }
     }
@@ -93,7 +93,7 @@ impl Plan {
     }
 
     fn has_ssd_entry(&self, source: PlanSource) -> bool {
-        self.entries.iter().any(|it| it.by == Teller::Ssd && it.source == source)
+        self.entries.iter().any(|it| it.by == FactSource::Ssd && it.source == source)
     }
 
     fn choice(&self) -> Option<&PlanEntry> {
@@ -155,7 +155,7 @@ impl Timeline {
         }
         let plans = self.times.iter().flat_map(|time| &time.plans).chain(&self.proposed);
         let undated: Vec<NaiveDate> = (plans.clone().filter_map(|plan| plan.entries.first()))
-            .filter(|first| first.source == PlanSource::Undated && first.by != Teller::Api)
+            .filter(|first| first.source == PlanSource::Undated && first.by != FactSource::Api)
             .map(|first| first.on)
             .collect();
         let changes: Vec<(NaiveDate, NaiveDate)> = (plans.clone().zip(plans.clone().skip(1)))
@@ -200,7 +200,7 @@ impl Timeline {
     }
 
     /// The facts of the plan that applies, by name in snake case.
-    pub fn plan_facts(&self) -> BTreeMap<String, Settled> {
+    pub fn plan_facts(&self) -> BTreeMap<String, ChosenFact> {
         let Some(plan) = self.plan() else { return BTreeMap::new() };
         let all = || self.plans().iter().flat_map(|plan| &plan.entries);
         // A form or a decision that only repeats the plan does not count as an update of it.
@@ -208,7 +208,7 @@ impl Timeline {
             all().any(|it| it.source == PlanSource::Event && it.on == of_ssd.on)
         };
         let is_version = |entry: &&PlanEntry| match entry.source {
-            PlanSource::Record => entry.by == Teller::Ssd && !is_typed(entry),
+            PlanSource::Record => entry.by == FactSource::Ssd && !is_typed(entry),
             source => source == PlanSource::Event,
         };
         let lacks_first = self.has_lost_first_day();
@@ -237,8 +237,8 @@ impl Timeline {
         ];
         let settled = |(name, given): (&str, Option<(&PlanEntry, Value)>)| {
             let (entry, value) = given?;
-            let told = Told { value, known_on: entry.on, may_be_earlier: false };
-            Some((name.to_owned(), Settled { by: entry.by, told }))
+            let sourced = SourcedValue { value, known_on: entry.on, may_be_earlier: false };
+            Some((name.to_owned(), ChosenFact { by: entry.by, sourced }))
         };
         facts.into_iter().filter_map(settled).collect()
     }

@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 
 use super::moves::{Change, Home};
 use super::{Timeline, is_well_after};
-use crate::care::{Account, CodedValue, Placement, PlacementGroup, Settled};
+use crate::care::{Account, ChosenFact, CodedValue, Placement, PlacementGroup};
 use crate::contract::fact;
 use crate::contract::record::day;
 use crate::scope::Scope;
@@ -31,13 +31,13 @@ impl Timeline {
     pub fn with_facts(
         mut self,
         accounts: &[Account],
-        facts: &BTreeMap<String, Settled>,
+        facts: &BTreeMap<String, ChosenFact>,
         earlier: &[EarlierSpan],
         episodes_to: Option<NaiveDate>,
     ) -> Self {
-        let told = |name: &str| facts.get(name).map(|fact| &fact.told);
+        let sourced = |name: &str| facts.get(name).map(|fact| &fact.sourced);
         let as_of = self.as_of;
-        let date = |name: &str| day(&told(name)?.value).filter(|on| *on <= as_of);
+        let date = |name: &str| day(&sourced(name)?.value).filter(|on| *on <= as_of);
         let last = self.times.last();
         let left_on = last.and_then(|time| time.ended_on);
         let last_episode = last.and_then(|time| time.episodes.last()).map(|it| it.started_on);
@@ -59,7 +59,7 @@ impl Timeline {
                 self.see_leaving(ended_on);
             }
         }
-        if let Some(left) = told(fact::LOOKED_AFTER).filter(|it| it.value == false) {
+        if let Some(left) = sourced(fact::LOOKED_AFTER).filter(|it| it.value == false) {
             self.see_leaving(left.known_on);
             return self;
         }
@@ -68,7 +68,7 @@ impl Timeline {
             (Some(on), _) if !is_kept_by_hand => {
                 self.admit(
                     on,
-                    told(fact::BECAME_LOOKED_AFTER_ON).is_some_and(|it| it.may_be_earlier),
+                    sourced(fact::BECAME_LOOKED_AFTER_ON).is_some_and(|it| it.may_be_earlier),
                 );
             }
             (None, Some(on)) if self.times.is_empty() => self.admit(on, true),
@@ -85,7 +85,7 @@ impl Timeline {
                 (time.started_on, time.may_be_earlier) = (on, false);
             }
         }
-        let group = group_of(told(fact::PLACEMENT_TYPE).and_then(|it| it.value.as_str()));
+        let group = group_of(sourced(fact::PLACEMENT_TYPE).and_then(|it| it.value.as_str()));
         // The list of adoptions (Annex A list 10) still has the day of a placement after the placement has ended.
         let with_adopters = (accounts.iter())
             .filter_map(|it| day(&it.facts.get(fact::PLACED_FOR_ADOPTION_ON)?.value))
@@ -105,8 +105,9 @@ impl Timeline {
         if let Some(on) = date(fact::RETURNED_FROM_ADOPTERS_ON) {
             self.end(Scope::Placement, on, &[Scope::AdoptivePlacement]);
         }
-        self.see_move(placed_on, group, told(fact::MATCHED).is_some_and(|it| it.value == true));
-        let reviews = told(fact::REVIEWS).and_then(|it| it.value.as_array()).into_iter().flatten();
+        self.see_move(placed_on, group, sourced(fact::MATCHED).is_some_and(|it| it.value == true));
+        let reviews =
+            sourced(fact::REVIEWS).and_then(|it| it.value.as_array()).into_iter().flatten();
         self.add_reviews(reviews.filter_map(|review| day(review.get("reviewOn")?)));
         self
     }

@@ -7,7 +7,7 @@ use itertools::Itertools as _;
 use permanence_core::Finding;
 use permanence_service::access::chairs::Chairs;
 use permanence_service::access::claims::Claim;
-use permanence_service::access::readers::{Guard, Ways};
+use permanence_service::access::readers::{AcceptedAccess, Guard};
 use permanence_service::access::record::CaseAccess;
 use permanence_service::access::store_chairs::{BusinessOf, chairs};
 use permanence_service::access::store_claims::{claims_on_cases, still_heard};
@@ -73,7 +73,8 @@ async fn load(
         Ok::<_, ServiceError>((claims, in_chair, gone, guard_of(conn, council, id, now).await?))
     });
     let (mut claims, chairs, gone, guard) = read.await?;
-    let admits = |person: &String| !gone.contains(person) && guard.admits(person, Ways::ALL);
+    let admits =
+        |person: &String| !gone.contains(person) && guard.admits(person, AcceptedAccess::ALL);
     claims.retain(|it| admits(&it.person));
     let mut all: Vec<ReadingRight> = claims.into_iter().map(|it| of_claim(it, today)).collect();
     let opens =

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use chrono::NaiveDate;
 use permanence_core::care::Coverage;
 use permanence_service::audit::kinds::Cache;
-use permanence_service::board::Changed;
+use permanence_service::board::ChangedCases;
 use permanence_service::store_changes::changes_since;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
@@ -41,25 +41,25 @@ impl Caseload {
         let read = context.work().list(async move |conn, caller| {
             let mut mark = changes_since(conn, &caller.council, since, Cache::Findings).await?;
             if mark.coverage != coverage {
-                mark.changed = Changed::All;
+                mark.changed = ChangedCases::All;
             }
             let cases = match &mark.changed {
-                Changed::Cases(ids) if ids.is_empty() => Vec::new(),
-                Changed::Cases(ids) => {
+                ChangedCases::Cases(ids) if ids.is_empty() => Vec::new(),
+                ChangedCases::Cases(ids) => {
                     case_summaries(conn, &caller.council, Some(ids), day).await?
                 }
-                Changed::All => case_summaries(conn, &caller.council, None, day).await?,
+                ChangedCases::All => case_summaries(conn, &caller.council, None, day).await?,
             };
             Ok::<_, StoreError>((mark, cases))
         });
         let (mark, cases) = read.await?;
         match mark.changed {
-            Changed::Cases(ids) if ids.is_empty() => {}
-            Changed::Cases(ids) => {
+            ChangedCases::Cases(ids) if ids.is_empty() => {}
+            ChangedCases::Cases(ids) => {
                 ids.into_iter().for_each(|id| self.remove(id));
                 self.forget_left_out();
             }
-            Changed::All => *self = Self::default(),
+            ChangedCases::All => *self = Self::default(),
         }
         for (id, kind, summary) in cases {
             self.insert(id, kind, summary);

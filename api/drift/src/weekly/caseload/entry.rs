@@ -15,16 +15,16 @@ use permanence_core::rulebook;
 use permanence_core::weekly::{Assessment, Difference, Reason, Situation, Window};
 use permanence_core::{Certainty, Code, Finding};
 use permanence_returns::LastRow;
-use permanence_service::board::Judged;
+use permanence_service::board::CaseFindings;
 use permanence_service::{CouncilContext, ServiceError, case_people};
 use permanence_store::ids::{CaseId, ExceptionReportId};
 use serde_json::Value;
 
-use crate::steps::sight::Sight;
+use crate::steps::sight::StepVisibility;
 use crate::steps::store_dropped::{DroppedTask, dropped_tasks};
 use crate::steps::{ChosenStep, StepInputs};
 use crate::weekly::families::SiblingLinks;
-use crate::weekly::notes::Carried;
+use crate::weekly::notes::CarriedFromLastReport;
 use crate::weekly::outlook::{CouncilRecords, EvaluatedCases, evaluate};
 use crate::weekly::snapshot::Topic;
 use crate::weekly::sources;
@@ -57,7 +57,7 @@ pub struct Entry {
     /// The posts in which the case names a member of staff, besides the social worker.
     pub(crate) named_posts: Vec<Code>,
     pub situation: Situation,
-    pub(crate) judged: Judged,
+    pub(crate) judged: CaseFindings,
     /// The child's exception reports, the latest first.
     pub(crate) reports: Vec<ReportOn>,
     /// The matters whose accepted delay has ended early, each with what happened to the child.
@@ -79,12 +79,12 @@ impl Entry {
     }
 
     /// The step of one of the child's reasons; `None` for a reason of an earlier day.
-    pub(crate) fn step(&self, reason: &Reason, sight: &Sight) -> Option<&ChosenStep> {
+    pub(crate) fn step(&self, reason: &Reason, sight: &StepVisibility) -> Option<&ChosenStep> {
         Some(sight.shown(self.steps.get(reason)?, &self.case))
     }
 
     /// The step of the reason that has this finding.
-    pub(crate) fn step_on(&self, finding: &Finding, sight: &Sight) -> Option<&ChosenStep> {
+    pub(crate) fn step_on(&self, finding: &Finding, sight: &StepVisibility) -> Option<&ChosenStep> {
         self.step(self.reasons().of_finding(finding)?, sight)
     }
 
@@ -156,7 +156,7 @@ pub(super) async fn entries(
     mut children: Vec<Child>,
     window: Window,
     whom: EvaluatedCases,
-    carried: Option<Carried<'_>>,
+    carried: Option<CarriedFromLastReport<'_>>,
 ) -> Result<Vec<Entry>, ServiceError> {
     let ids: Vec<CaseId> = children.iter().map(|it| it.case.id).collect();
     let has_dropped =
@@ -227,7 +227,7 @@ pub(super) async fn entries(
             let case = Case { details: Value::Null, ..child.case };
             outlook.findings.retain(|_| is_in_caseload);
             outlook.findings.shrink_to_fit();
-            let judged = Judged { edition: Arc::clone(&edition), findings: outlook.findings };
+            let judged = CaseFindings { edition: Arc::clone(&edition), findings: outlook.findings };
             Entry {
                 last_row: last_rows.remove(&case.id),
                 case,

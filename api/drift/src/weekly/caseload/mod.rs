@@ -23,7 +23,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
 
 use crate::weekly::earlier::compare;
-use crate::weekly::notes::Carried;
+use crate::weekly::notes::CarriedFromLastReport;
 use crate::weekly::outlook::EvaluatedCases;
 use crate::weekly::service::WeeklyQuestion;
 use cache::Caseload;
@@ -54,7 +54,7 @@ pub(crate) struct Selection<'a> {
     pub(crate) groups: Vec<Arc<Group>>,
     /// What `permanence report` takes over from earlier reports. A server never sets it, because its cache is shared
     /// between requests.
-    pub(super) carried: Option<Carried<'a>>,
+    pub(super) carried: Option<CarriedFromLastReport<'a>>,
 }
 
 /// Cases with their slots in the cache.

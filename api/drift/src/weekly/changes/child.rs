@@ -4,7 +4,7 @@
 use chrono::{Months, NaiveDate};
 use itertools::Itertools as _;
 use permanence_core::Code;
-use permanence_core::weekly::{Difference, Practice, Present, WaitState, long_date};
+use permanence_core::weekly::{Difference, Practice, PresentCircumstances, WaitState, long_date};
 
 use super::{Change, ChangeKind, Comparison};
 use crate::weekly::words::home;
@@ -55,7 +55,11 @@ impl<'a> Comparison<'a, '_> {
             && (was_known || is_new)
     }
 
-    fn of_difference(&self, difference: Difference, now: &Present) -> Option<Change<'a>> {
+    fn of_difference(
+        &self,
+        difference: Difference,
+        now: &PresentCircumstances,
+    ) -> Option<Change<'a>> {
         let (then, values) = (self.before.circumstances.as_ref(), &now.circumstances);
         let label = |code: &Code| self.policy.dictionary().vocabulary().label(code);
         let from_to = |then: Option<&Code>, now: Option<&Code>| {

@@ -15,7 +15,7 @@ use permanence_core::rulebook::Policy;
 use permanence_core::weekly::{Difference, Reason};
 
 use super::lists::{Entry, Weekly};
-use super::snapshot::{Listed, Snapshot, Topic};
+use super::snapshot::{Snapshot, SnapshotChild, Topic};
 use super::words::leaving;
 
 const NOT_IN_FILES: &str = "The files no longer have this child, and show no end of care.";
@@ -131,7 +131,7 @@ impl<'a> Changes<'a> {
             .collect();
         let (has_all, known_to) =
             (earlier.has_all, earlier.known_to.unwrap_or(earlier.on).min(earlier.on));
-        let (unlisted, since, as_of) = (Listed::default(), earlier.on, lists.window.as_of);
+        let (unlisted, since, as_of) = (SnapshotChild::default(), earlier.on, lists.window.as_of);
         for (reference, child) in now {
             let before = earlier.children.get(reference).unwrap_or(&unlisted);
             let then = before.circumstances.clone().unwrap_or_default();
@@ -176,7 +176,7 @@ impl<'a> Changes<'a> {
 /// One child on two days.
 struct Comparison<'a, 'b> {
     child: &'a Entry,
-    before: &'b Listed,
+    before: &'b SnapshotChild,
     /// Whether the earlier snapshot has every child who was in care.
     has_all: bool,
     differences: Vec<Difference>,

@@ -16,7 +16,7 @@ use permanence_cases::protections::causes::{
     BY_CASE_SYSTEM, Restriction, RestrictionCause, is_waiting, store_in_txn,
 };
 use permanence_cases::store::case_list_by_ids;
-use permanence_core::care::{Coverage, Teller};
+use permanence_core::care::{Coverage, FactSource};
 use permanence_service::fact_sheet::local_day;
 use permanence_service::{Caller, ServiceError};
 use permanence_store::ids::{CaseId, ImportId};
@@ -86,7 +86,7 @@ impl CaseUpdate<'_> {
             _ if references == References::OnlyId => [true; 2],
             [None, None] if has_both => [true; 2],
             // A child from the SSD who has no legacy id has their person id as the reference.
-            [None, None] if Teller::of(&self.case.source) == Teller::Ssd => [true, false],
+            [None, None] if FactSource::of(&self.case.source) == FactSource::Ssd => [true, false],
             [None, None] => {
                 [references == References::PersonIds, references == References::LegacyIds]
             }

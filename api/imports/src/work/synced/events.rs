@@ -12,7 +12,7 @@ use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::care_events::repeats::is_near;
 use permanence_cases::care_events::service::NewCareEvent;
 use permanence_cases::care_events::values::{self, MATCHED_ON};
-use permanence_core::care::Teller;
+use permanence_core::care::FactSource;
 use permanence_core::identifier;
 use permanence_core::vocabulary::Vocabulary;
 use permanence_returns::report::{Action, Rule};
@@ -49,7 +49,7 @@ pub(super) fn pair<'a>(
     today: NaiveDate,
 ) -> EventPairs<'a> {
     let (system, mut pairs) = (ids.own.system.as_str(), EventPairs::default());
-    let recorded = stored.events.iter().filter(|it| Teller::of(&it.source) == Teller::Api);
+    let recorded = stored.events.iter().filter(|it| FactSource::of(&it.source) == FactSource::Api);
     let is_of_other = |event: &CareEvent| match ids.is_first {
         true => ids.others.iter().any(|other| event.is_synced_under(other)),
         false => !event.is_synced_under(&ids.own),
@@ -146,8 +146,8 @@ impl ChildSync<'_, '_> {
         pairs: &EventPairs<'_>,
     ) -> Result<Vec<CareEvent>, ServiceError> {
         let system = self.sent.system.as_str();
-        let is_usable = system.len() <= MAX_SOURCE && Teller::of(system) == Teller::Api;
-        let source = if is_usable { system } else { Teller::Api.as_str() };
+        let is_usable = system.len() <= MAX_SOURCE && FactSource::of(system) == FactSource::Api;
+        let source = if is_usable { system } else { FactSource::Api.as_str() };
         let mut standing = Vec::new();
         for (id, new, same) in &pairs.sent {
             let mut new = NewCareEvent::clone(new);
@@ -170,7 +170,7 @@ impl ChildSync<'_, '_> {
             self.note_lost_match(&mut new, same.as_ref());
             let draft = draft(&self.ids.own, id, &new, same.as_ref());
             match same {
-                Some(event) => standing.push(self.update.renew(Teller::Api, event, draft)?),
+                Some(event) => standing.push(self.update.renew(FactSource::Api, event, draft)?),
                 None => standing.extend(self.update.create(source, draft)?.cloned()),
             }
             self.take_issues(Some(id));
@@ -188,7 +188,7 @@ impl ChildSync<'_, '_> {
             let is_gone =
                 |id: &&str| !is_held && self.given.unread_in(&event.kind, id).next().is_none();
             match event.id_in(system).filter(is_gone) {
-                Some(_) => self.update.withdraw(Teller::Api, event, &mut standing)?,
+                Some(_) => self.update.withdraw(FactSource::Api, event, &mut standing)?,
                 None => standing.push(event.clone()),
             }
             self.take_issues(event.id_in(system));

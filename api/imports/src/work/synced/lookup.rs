@@ -10,7 +10,7 @@ use permanence_cases::record::{Case, merged_into};
 use permanence_cases::store::{case_list_by_ids, case_list_by_reference};
 use permanence_cases::store_names::{Particulars, case_exists_like};
 use permanence_cases::store_synced::sync_days;
-use permanence_core::care::Teller;
+use permanence_core::care::FactSource;
 use permanence_core::identifier::{self, is_same_reference};
 use permanence_returns::Child;
 use permanence_service::access::is_in_scope;
@@ -180,7 +180,7 @@ fn unmatched(system: &str, given: &SentChild) -> LoadedChild {
     child.identity.births.extend(given.date_of_birth);
     for (id, event) in given.events.iter().filter(|(_, it)| it.kind.as_str() == EPISODE) {
         let days = [event.started_on, event.ended_on].into_iter().flatten();
-        child.identity.days.extend(days.map(|day| (Teller::Api, day)));
+        child.identity.days.extend(days.map(|day| (FactSource::Api, day)));
         child.identity.episode_ids.insert(format!("{system}:{id}"));
     }
     let matched = MatchedChild { child, ..MatchedChild::default() };

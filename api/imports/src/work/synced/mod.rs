@@ -28,7 +28,7 @@ use permanence_cases::protections::causes::RestrictionCause;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_cases::service::note_change;
 use permanence_core::care::{
-    CareHistory, Coverage, Doubt, Episode, Evidence, SourceState, Teller, Timeline,
+    CareHistory, Coverage, Doubt, Episode, Evidence, FactSource, SourceState, Timeline,
 };
 use permanence_returns::report::{Action, Severity};
 use permanence_returns::{Behind, Refresh, check_history};
@@ -294,7 +294,7 @@ impl ChildSync<'_, '_> {
         self.report_history(&history, &events, &evidence, last);
         let (case, system) = (&mut self.update.case, &self.sent.system);
         if self.update.is_new {
-            Teller::Api.as_str().clone_into(&mut case.source);
+            FactSource::Api.as_str().clone_into(&mut case.source);
         }
         let mut complete_kinds = self.sent.complete_kinds.clone();
         // If it is unknown whether the child is in care, no further kind of event becomes complete.
@@ -336,13 +336,13 @@ impl ChildSync<'_, '_> {
     /// Whether the episodes have the child in care. A later admission in a return takes precedence over the sync's own episodes.
     fn standing(&self, own: &CareHistory, events: &[CareEvent]) -> Option<SourceState> {
         let of = |episodes: &[Episode]| {
-            self.update.by_episodes(Teller::Api, episodes, &Behind::default())
+            self.update.by_episodes(FactSource::Api, episodes, &Behind::default())
         };
         let stored = &self.update.stored.events;
         let standing = match later_admission(events, stored) {
             Some(back_on) => {
                 let later = stored.iter().filter(|event| {
-                    Teller::of(&event.source) == Teller::Ssda903
+                    FactSource::of(&event.source) == FactSource::Ssda903
                         && event.started_on >= Some(back_on)
                 });
                 of(&history(None, later, Coverage::default()).0.episodes)

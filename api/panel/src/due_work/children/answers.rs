@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use chrono::{Days, NaiveDate};
 use permanence_cases::facts::child::Child;
 use permanence_cases::facts::sheet::Sheet;
-use permanence_cases::facts::stated::Stated;
+use permanence_cases::facts::stated::PanelOrFormRecord;
 use permanence_cases::merged::entered_at;
 use permanence_cases::protections::causes::RestrictionCause;
 use permanence_core::care::Timeline;
@@ -169,7 +169,9 @@ impl PolicyAnswers {
         let Some(child) = file.child.filter(|_| !self.occasions.is_empty()) else { return Ok(()) };
         let Some(joint) = item.with_siblings(context, file.policy).await? else { return Ok(()) };
         let shared = joint.child.stated.get(item.child.stated.len()..).unwrap_or_default();
-        let Some(at) = shared.iter().map(Stated::recorded_at).max() else { return Ok(()) };
+        let Some(at) = shared.iter().map(PanelOrFormRecord::recorded_at).max() else {
+            return Ok(());
+        };
         let child = Child { stated: [&child.stated, shared].concat(), ..child.clone() };
         let sheet = child.open_work(file.policy.dictionary(), file.today)?;
         let left = occasions(context, file, Some(&sheet)).await?;
@@ -220,7 +222,7 @@ async fn occasions(
     let start = facts.date(ProcessStep::TRACKED_FROM).unwrap_or(entered_on);
     let mut found: Vec<(Draft, NaiveDate)> = Vec::new();
     let mut without_history = None;
-    if child.stated.iter().any(Stated::is_history) {
+    if child.stated.iter().any(PanelOrFormRecord::is_history) {
         let mut child = child.clone();
         child.stated.retain(|record| !record.is_history());
         without_history =

@@ -16,7 +16,7 @@ use crate::trackers::record::{BY_SERVER, TrackerEntry};
 
 /// How a child's records agree with the conditions today.
 #[derive(Debug, Clone, Default)]
-pub struct Fit {
+pub struct TrackerFit {
     /// The sections whose conditions the child meets, in the order of the rulebook.
     pub sections: Vec<FittingSection>,
     /// The open entries whose condition the child met and no longer meets.
@@ -27,7 +27,7 @@ pub struct Fit {
 #[derive(Clone)]
 pub(super) struct TrackerAssessment {
     pub(super) case_id: CaseId,
-    pub(super) fit: Fit,
+    pub(super) fit: TrackerFit,
     /// All of the child's entries, as they were read.
     pub(super) entries: Vec<TrackerEntry>,
     pub(super) ended: Vec<TrackerEntry>,
@@ -36,7 +36,7 @@ pub(super) struct TrackerAssessment {
 
 impl TrackerAssessment {
     fn new(case_id: CaseId, entries: Vec<TrackerEntry>) -> Self {
-        Self { case_id, fit: Fit::default(), entries, ended: Vec::new(), joined: Vec::new() }
+        Self { case_id, fit: TrackerFit::default(), entries, ended: Vec::new(), joined: Vec::new() }
     }
 
     pub(super) const fn has_changes(&self) -> bool {

@@ -11,7 +11,7 @@ use permanence_cases::facts::child::children_load;
 use permanence_cases::record::CaseStatus;
 use permanence_cases::store::{case_list_by_ids, case_lock_in_txn};
 use permanence_service::audit::kinds::Cache;
-use permanence_service::board::Board;
+use permanence_service::board::CaseCache;
 use permanence_service::{CouncilContext, ServiceError, Unit};
 use permanence_store::StoreError;
 use permanence_store::ids::{CaseId, TrackerEntryId};
@@ -40,7 +40,7 @@ pub async fn update_trackers(
     if !context.policy(today)?.rulebook.has_tracker_conditions() {
         return Ok(HashMap::new());
     }
-    let board = context.services.kept.of::<Board<Fit>>(&context.caller.council);
+    let board = context.services.kept.of::<CaseCache<Fit>>(&context.caller.council);
     let memory = PerCase::load(context, &*board, Cache::Findings, today).await?;
     let mut unknown = distinct(match only {
         Some(ids) => ids,
@@ -58,7 +58,7 @@ pub async fn update_trackers(
 pub(super) async fn update_changed(context: &CouncilContext) -> Result<(), ServiceError> {
     let today = context.services.today();
     if context.policy(today)?.rulebook.has_tracker_conditions() {
-        let board = context.services.kept.of::<Board<Fit>>(&context.caller.council);
+        let board = context.services.kept.of::<CaseCache<Fit>>(&context.caller.council);
         let memory = PerCase::load(context, &*board, Cache::Findings, today).await?;
         update(context, &memory, &distinct(memory.missing(context).await?)).await?;
     }

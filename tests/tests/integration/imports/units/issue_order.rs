@@ -2,7 +2,7 @@
 
 use std::collections::HashMap;
 
-use permanence_imports::report::{Line, Places};
+use permanence_imports::report::{IssuePositions, Line};
 
 fn at(file: &str, row: Option<i64>) -> Line {
     let mut line = Line::of_case("7", "141", "error", "row_not_used", "No date.");
@@ -13,7 +13,7 @@ fn at(file: &str, row: Option<i64>) -> Line {
 
 #[test]
 fn issues_are_sorted_by_file_and_row_regardless_of_write_order() {
-    let mut places = Places::of(["b.csv", "a.csv"].into_iter());
+    let mut places = IssuePositions::of(["b.csv", "a.csv"].into_iter());
     let lines = [
         at("", None),
         at("a.csv", Some(2)),

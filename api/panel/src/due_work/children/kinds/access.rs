@@ -9,7 +9,7 @@ use permanence_core::contract::code::{
     PANEL_ADMINISTRATOR, PANEL_CHAIR, SOCIAL_WORKER, TEAM_MANAGER,
 };
 use permanence_core::tasks::ComesBack;
-use permanence_service::access::readers::{Guard, Ways};
+use permanence_service::access::readers::{AcceptedAccess, Guard};
 use permanence_service::case_people::staff_in_role;
 use permanence_service::codes::label;
 use permanence_service::fact_sheet::local_day;
@@ -41,7 +41,7 @@ fn wanted(file: &ChildFile<'_>, tasks: &[Task]) -> Option<WantedTask> {
     if unseen.iter().any(|it| it.code == *ALLOCATE_WORKER) {
         unseen.retain(|it| post_of(it) != SOCIAL_WORKER);
     }
-    let is_hidden = |person: &String| !guard.admits(person, Ways::LASTING);
+    let is_hidden = |person: &String| !guard.admits(person, AcceptedAccess::LASTING);
     let is_hidden_from_worker = case.social_worker.as_ref().is_some_and(is_hidden);
     let mut lacks_reader = file.is_open() && (case.restricted || is_hidden_from_worker);
     if !case.restricted {
