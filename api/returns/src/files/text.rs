@@ -3,45 +3,30 @@
 use std::io::{self, BufRead as _, BufReader, Read};
 
 use chardetng::{EncodingDetector, Iso2022JpDetection, Utf8Detection};
-use encoding_rs::Encoding;
+use encoding_rs::{Encoding, UTF_8, WINDOWS_1252};
 use encoding_rs_io::{DecodeReaderBytes, DecodeReaderBytesBuilder};
 
 const CHUNK: usize = 64 << 10;
 
-/// How many bytes of accented words the detector gets. It is far too slow for a whole file. And the more it reads, the less
-/// [`COUNTRY`] counts: a column with hundreds of `£` signs would look Japanese.
-const SAMPLE_BYTES: usize = 64;
-
-/// The top-level domain that makes the detector prefer Windows-1252. Without it, "Anaïs" is read as "Anaļs".
-const COUNTRY: &[u8] = b"uk";
-
-/// The encoding of a text: that of its byte order mark, or else the detector's guess.
+/// The encoding of a text: that of its byte order mark, or else UTF-8 or Windows-1252, which Excel writes in England.
+/// The detector's guess at other code pages is not used: with few accents to go by, it reads "Anaïs" as "Anaļs".
 pub(super) fn encoding(input: impl Read) -> io::Result<&'static Encoding> {
     let mut input = BufReader::with_capacity(CHUNK, input);
     if let Some((encoding, _)) = Encoding::for_bom(input.fill_buf()?) {
         return Ok(encoding);
     }
     let mut detector = EncodingDetector::new(Iso2022JpDetection::Deny);
-    let mut fed = 0;
-    while fed < SAMPLE_BYTES {
-        let chunk = input.fill_buf()?;
-        if chunk.is_empty() {
-            detector.feed(&[], true);
-            break;
-        }
-        for word in accented_words(chunk) {
-            if fed < SAMPLE_BYTES {
-                detector.feed(word, false);
-                fed += word.len();
-            }
-        }
+    while let chunk @ [_, ..] = input.fill_buf()? {
+        accented_words(chunk).for_each(|word| _ = detector.feed(word, false));
         let length = chunk.len();
         input.consume(length);
     }
-    Ok(detector.guess(Some(COUNTRY), Utf8Detection::Allow))
+    detector.feed(&[], true);
+    Ok(if detector.guess(None, Utf8Detection::Allow) == UTF_8 { UTF_8 } else { WINDOWS_1252 })
 }
 
-/// The words with a byte outside ASCII, each with the sign that ends it. Only these differ between the encodings.
+/// The words with a byte outside ASCII, each with the sign that ends it. Only these differ between the encodings, and the
+/// detector is too slow for all of a large file.
 fn accented_words(chunk: &[u8]) -> impl Iterator<Item = &[u8]> {
     // Checking a whole chunk is much faster than splitting it.
     let chunk = if chunk.is_ascii() { &[] } else { chunk };
