@@ -92,6 +92,11 @@ impl Remote {
         json_of(self.request(method, path).header(IF_MATCH, "*").json(body).send().await?).await
     }
 
+    /// Creates a record with a PUT request. Without `If-Match`, the server refuses to replace an existing record.
+    pub(crate) async fn put_new(&self, path: &str, body: &Value) -> Result<Value, Failure> {
+        json_of(self.request(Method::PUT, path).json(body).send().await?).await
+    }
+
     /// Sends the file of a paper.
     pub(crate) async fn upload(&self, path: &str, content: Vec<u8>) -> Result<Value, Failure> {
         let form = Form::new().part("file", Part::bytes(content));

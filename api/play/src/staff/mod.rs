@@ -61,9 +61,14 @@ impl Staff {
         self.remote.each(&self.full_path(path), query, item).await
     }
 
-    /// Creates or changes a record, whatever its version is.
+    /// Creates a record with POST, or changes one whatever its version is.
     pub async fn send(&self, method: Method, path: &str, body: &Value) -> Result<Value, Failure> {
         self.remote.change(method, &self.full_path(path), body).await
+    }
+
+    /// Creates a record that has a fixed path, such as a fact. Returns `None` if it exists, or the policy does not know it.
+    pub async fn put_new(&self, path: &str, body: &Value) -> Result<Option<Value>, Failure> {
+        unless_refused(self.remote.put_new(&self.full_path(path), body).await)
     }
 
     /// Like [`Self::send`], but returns `None` if the server refuses the request.

@@ -132,7 +132,7 @@ impl Examples<'_> {
         self.set_for("createCareEvent", "caseId", &json!(case));
         for fact in ["complexNeeds", "planContested"] {
             let path = format!("/cases/{case}/facts/{fact}");
-            self.staff.try_send(Method::PUT, &path, &json!({ "value": false })).await?;
+            self.staff.put_new(&path, &json!({ "value": false })).await?;
         }
         let facts = self.page(&format!("cases/{case}/facts")).await?;
         let mut stated = facts.iter().filter(|fact| super::offers(fact, "withdrawCaseFact"));
