@@ -47,7 +47,7 @@ pub(crate) fn refuse(
         if pointers.is_empty() {
             pointers.push(otherwise.to_owned());
         }
-        for fault in pointers.iter().map(|pointer| fault(finding, pointer)) {
+        for fault in pointers.iter().map(|pointer| fault(policy, finding, pointer)) {
             if !faults.contains(&fault) {
                 faults.push(fault);
             }

@@ -262,20 +262,14 @@ fn no_question() -> ServiceError {
 
 /// Returns an error if an answer has a blocking finding; the error cites every clause that blocks.
 pub fn refuse_blocked<'a>(
+    policy: &Policy,
     answers: impl IntoIterator<Item = &'a Answer>,
     pointer: &str,
 ) -> Result<(), ServiceError> {
-    refuse_blocked_at(answers.into_iter().map(|answer| (answer, pointer)))
-}
-
-/// Like [`refuse_blocked`], with a separate request pointer for each answer.
-pub fn refuse_blocked_at<'a>(
-    answers: impl IntoIterator<Item = (&'a Answer, &'a str)>,
-) -> Result<(), ServiceError> {
     let mut faults: Vec<Fault> = Vec::new();
-    for (answer, pointer) in answers {
+    for answer in answers {
         for finding in answer.findings.iter().filter(|one| one.effect == Effect::Block) {
-            let fault = fault(finding, pointer);
+            let fault = fault(policy, finding, pointer);
             // A rule that serves two capabilities returns the same finding twice.
             let said = |one: &Fault| {
                 (one.code == fault.code)
@@ -290,12 +284,17 @@ pub fn refuse_blocked_at<'a>(
     if faults.is_empty() { Ok(()) } else { Err(ServiceError::Refused(faults)) }
 }
 
+/// The error for a blocking finding. It names each missing fact by its label, for staff, and by its name in the API.
 #[must_use]
-pub fn fault(finding: &Finding, pointer: &str) -> Fault {
-    let mut message = finding.message.clone();
-    // Name the missing facts, so that the caller can supply them.
-    if !finding.missing.is_empty() {
-        message.push_str(&format!(" Missing facts: {}.", finding.missing.join(", ")));
+pub fn fault(policy: &Policy, finding: &Finding, pointer: &str) -> Fault {
+    let (mut message, dictionary) = (finding.message.clone(), policy.dictionary());
+    let labelled = |name: &String| match dictionary.by_wire_name(name) {
+        Some((fact, _)) => format!("{} ({name})", dictionary.label(fact)),
+        None => name.clone(),
+    };
+    let missing: Vec<String> = finding.missing.iter().map(labelled).collect();
+    if !missing.is_empty() {
+        message.push_str(&format!(" Missing facts: {}.", missing.join("; ")));
     }
     Fault::new(pointer, finding.code.as_str(), message).citing(finding.clauses.iter().cloned())
 }

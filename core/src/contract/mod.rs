@@ -14,6 +14,7 @@ mod papers;
 mod quorum;
 mod reading;
 pub mod record;
+pub mod signatures;
 pub mod source;
 mod supplied;
 pub mod tasks;

@@ -44,7 +44,14 @@ pub(crate) fn define(all: &Definitions, dictionary: &mut Dictionary) -> Vec<(Str
     for (name, derived) in all {
         if *name == "as_of" || dictionary.by_wire_name(&name.camel()).is_some() {
             let text = "there is already a fact with this name, or with it as an older name: choose another";
-            add(name, (None, text.to_owned()));
+            let text = match dictionary.vocabulary().facts().get(name) {
+                Some(shared) => format!(
+                    "{text}. It is built in, like all that the manual lists in long-form.md, and means: {}",
+                    shared.means.trim_end_matches('.')
+                ),
+                None => text.to_owned(),
+            };
+            add(name, (None, text));
             faulty.insert(name);
         } else {
             waiting.insert(name, derived.named_facts().collect());

@@ -107,7 +107,7 @@ pub async fn transfer(
     let answer = context.ask(Capability::Tracking, moved_on, sheet.into_facts()).await?;
     // Skip the policy only when removing a child who was added by mistake: its rules are for children who belong here.
     if transfer.to != Destination::Off || !joined_in_error(context, &child, &entry)? {
-        refuse_blocked([&answer], "/toSection")?;
+        refuse_blocked(policy, [&answer], "/toSection")?;
     }
     let mut findings = flags(&answer);
     if let (Some(section), true) = (&section, section != entry.section) {

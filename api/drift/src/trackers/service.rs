@@ -129,7 +129,7 @@ async fn plan(
         .text(fact::SECTION, new.section.as_ref().map(Code::as_str))
         .code(fact::ADDED_BY, new.added_by.as_ref());
     let answer = context.ask(Capability::Tracking, joined_on, sheet.into_facts()).await?;
-    refuse_blocked([&answer], "/section")?;
+    refuse_blocked(policy, [&answer], "/section")?;
     let entry = TrackerEntry {
         id: TrackerEntryId::generate(),
         tracker: tracker.code.clone(),

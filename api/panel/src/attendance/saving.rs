@@ -35,7 +35,7 @@ pub(crate) async fn admit(
     let mut answer = context.ask(Capability::Quorum, as_of, asked).await?;
     let policy = context.policy(as_of)?;
     answer.findings.retain(|finding| Quorum::forbids_attendance(policy, finding));
-    refuse_blocked([&answer], "/present")?;
+    refuse_blocked(policy, [&answer], "/present")?;
     if sitting.held_on <= today {
         sitting.status = SittingStatus::Held;
     }

@@ -317,7 +317,7 @@ pub(crate) async fn admit(
     let is_todays = std::ptr::eq(item.edition(context)?, policy);
     let judgement =
         item.judge_with_calendar(context, today, calendar.filter(|_| is_todays)).await?;
-    let allowed = refuse_blocked([&judgement.routing, &judgement.booking], "/requestType");
+    let allowed = refuse_blocked(policy, [&judgement.routing, &judgement.booking], "/requestType");
     // A panel that a later edition adds can be booked ahead.
     let (code, later) = (Some(item.sitting.panel.as_str()), context.policy(item.sitting.held_on)?);
     let kind = &item.booking.request_type;

@@ -78,7 +78,11 @@ impl<'a> Hearing<'a> {
         postpones: bool,
     ) -> Result<(), ServiceError> {
         not_before_sitting(on, self.sitting.held_on, context.services.today())?;
-        if postpones { Ok(()) } else { refuse_without_quorum(quorum) }
+        if postpones {
+            Ok(())
+        } else {
+            refuse_without_quorum(context.policy(quorum.as_of)?, quorum)
+        }
     }
 
     pub(crate) async fn quorum(

@@ -188,11 +188,11 @@ pub(crate) fn not_ahead(decided_on: NaiveDate, today: NaiveDate) -> Result<(), S
 }
 
 /// Rejects the decision unless the panel is quorate, or the policy has no quorum.
-pub(crate) fn refuse_without_quorum(answer: &Answer) -> Result<(), ServiceError> {
+pub(crate) fn refuse_without_quorum(policy: &Policy, answer: &Answer) -> Result<(), ServiceError> {
     if Quorum::of(answer).allows_decisions() {
         return Ok(());
     }
-    let mut faults: Vec<Fault> = Quorum::reasons(answer).map(|it| fault(it, "")).collect();
+    let mut faults: Vec<Fault> = Quorum::reasons(answer).map(|it| fault(policy, it, "")).collect();
     if faults.is_empty() {
         faults.push(
             Fault::new("", "not_quorate", "The panel is not quorate.")

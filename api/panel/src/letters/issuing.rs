@@ -112,7 +112,8 @@ pub(crate) async fn issue(
     let whole = with_draft(&letter, theirs);
     let facts = whole.details.draft.clone().unwrap_or_default().facts;
     if let Some((answer, lacking)) = ask(context, &letter, &facts).await? {
-        refuse_blocked([&answer], "").map_err(|error| naming(error, &lacking))?;
+        refuse_blocked(context.policy(answer.as_of)?, [&answer], "")
+            .map_err(|error| naming(error, &lacking))?;
     }
     let (work, today) = (context.work(), context.services.today());
     let content = text::letter(context, &letter, &[], today).await?;

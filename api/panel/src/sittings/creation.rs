@@ -160,7 +160,7 @@ async fn plan(
             .day(fact::TO, Some(period.to))
             .day(fact::ANCHOR_DATE, Some(anchor));
         let answer = context.ask(Capability::Sittings, today, sheet.into_facts()).await?;
-        refuse_blocked([&answer], "/anchorOn")?;
+        refuse_blocked(context.policy(today)?, [&answer], "/anchorOn")?;
     }
     if drafts.is_empty() && skipped.is_empty() {
         return Err(ServiceError::Refused(vec![no_sitting(panel)]));

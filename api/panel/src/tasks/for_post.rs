@@ -7,8 +7,8 @@ use chrono::NaiveDate;
 use permanence_cases::record::Case;
 use permanence_cases::service::get as case;
 use permanence_core::Code;
-use permanence_core::contract::code::is_signed;
 use permanence_core::contract::code::task::SEAL_CASE;
+use permanence_core::contract::signatures;
 use permanence_service::access::claims::is_only_named;
 use permanence_service::rights::{Right, Role};
 use permanence_service::{CouncilContext, ServiceError};
@@ -18,9 +18,6 @@ use super::owner::Owner;
 use super::record::{ABOUT_ACCESS, ABOUT_RESTRICTIONS, FollowUpKind, Task, apologies_of};
 use crate::panel_file::record::{FilePart, PanelFile};
 use crate::posts::service::Posts;
-
-/// An action with one of these words in its code stands for a signature, even if its rulebook does not put it in that group.
-const SIGNING: [&str; 6] = ["sign", "signoff", "countersign", "endorse", "approve", "authorise"];
 
 impl Completion {
     /// Checks that the caller may complete a task. Notes the responsible post, unless the caller holds it or the task is assigned
@@ -161,10 +158,8 @@ pub(crate) fn signing_post<'a>(context: &CouncilContext, task: &'a Task) -> Opti
 }
 
 fn is_signature(context: &CouncilContext, task: &Task) -> bool {
-    let mut editions = context.council.policy().editions().iter();
     task.kind == FollowUpKind::Action
-        && (task.code.as_str().split('_').any(|it| SIGNING.contains(&it))
-            || editions.any(|it| is_signed(it.dictionary().vocabulary(), &task.code)))
+        && signatures::is_signature(context.council.policy().editions(), &task.code)
 }
 
 /// The permission for the operation that one of the server's own tasks asks for.

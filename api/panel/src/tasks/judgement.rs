@@ -135,9 +135,10 @@ pub(crate) async fn forbidden(
         questions.push(facts);
     }
     let answers = context.ask_each(Capability::FollowUp, on, questions).await?;
+    let policy = context.policy(on)?;
     let refusal = |(task, mut answer): (&Task, Answer)| {
         only_about(task, &mut answer);
-        Some((task.id, refuse_blocked([&answer], "/completedOn").err()?))
+        Some((task.id, refuse_blocked(policy, [&answer], "/completedOn").err()?))
     };
     Ok(tasks.into_iter().zip(answers).filter_map(refusal).collect())
 }

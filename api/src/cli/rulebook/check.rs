@@ -7,6 +7,7 @@ use std::sync::Arc;
 use clap::Args;
 use itertools::Itertools as _;
 use permanence_core::Capability;
+use permanence_core::contract::signatures::{PostAction, open_senior_actions};
 use permanence_core::story::Standing;
 use permanence_host::plugins::problem::LoadProblem;
 use permanence_host::plugins::{self, Council, EditionQuestion, LibraryConfig, PluginsConfig};
@@ -68,7 +69,20 @@ pub(super) fn run(options: &Options, out: &mut impl Write) -> Result<(), Failure
             (counted(book.panels.len(), "panel"), counted(book.clauses.len(), "clause"));
         writeln!(out, "Edition {}{from}{to}: {panels}, {clauses}.", edition.id)?;
     }
+    note_open_tasks(&compiled, out)?;
     prove(&compiled, options, out)
+}
+
+/// Names the tasks of senior posts that others may complete. This is often intended, so it does not count as a warning.
+fn note_open_tasks(compiled: &Compiled, out: &mut impl Write) -> Result<(), Failure> {
+    let open = open_senior_actions(compiled.policy.editions());
+    let Some(PostAction { action: example, .. }) = open.first() else { return Ok(()) };
+    writeln!(out, "note: anyone who works on tasks may complete these for a senior post:")?;
+    for PostAction { post, action } in &open {
+        writeln!(out, "  {action} ({post})")?;
+    }
+    writeln!(out, "To keep a task for its post, make it a signature:")?;
+    Ok(writeln!(out, "  codes: {{ actions: {{ {example}: {{ group: signatures }} }} }}")?)
 }
 
 pub(super) fn needs_code(compiled: &Compiled) -> bool {

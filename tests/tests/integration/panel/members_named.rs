@@ -93,7 +93,9 @@ on_both_databases!(
             .find(|error| error["code"] == "carers_not_approved_long_term")
             .expect("a refusal");
         let message = unknown["message"].as_str().unwrap_or_default();
-        assert!(message.ends_with("Missing facts: carersApprovedLongTerm."), "{message}");
+        let missing = message.split_once("Missing facts: ").expect("missing facts").1;
+        let label = missing.strip_suffix(" (carersApprovedLongTerm).").expect("the fact's name");
+        assert!(label.to_lowercase().contains("carers") && label.contains(' '), "{message}");
     }
 
     async fn either_of_two_alternative_papers_completes_the_checklist_entry(

@@ -269,3 +269,34 @@ async fn a_listed_plan_without_its_day_puts_the_child_under_missing_data() {
             .to_string();
     assert!(missing.contains("ANY-MEETING-02") && missing.contains("optionChosenOn"), "{missing}");
 }
+
+#[test]
+fn check_names_a_senior_posts_task_until_it_is_a_signature() {
+    let folder = tempdir().unwrap();
+    let check = |task: &str, post: &str, more: &str| {
+        let text = format!(
+            "format: 2\ncouncil: {{ code: anytown, name: Anytown Council, gss: E00000000 }}\n{more}\nclauses:\n  \
+            - {{ id: ANY-FUNDING-01, says: Funding is agreed., per: placement, task: {{ do: {task} }}, responsible: {post} }}\n"
+        );
+        fs::write(folder.path().join("anytown.yaml"), text).unwrap();
+        run(folder.path(), "check anytown.yaml --quiet").unwrap()
+    };
+    let remedy = "codes: { actions: { agree_funding: { group: signatures } } }";
+    let open = check("agree_funding", "head_of_service", "");
+    assert!(open.contains("agree_funding (head_of_service)") && open.contains(remedy), "{open}");
+    for checked in [
+        check("agree_funding", "head_of_service", remedy),
+        check("approve_funding", "head_of_service", ""),
+        check("agree_funding", "social_worker", ""),
+    ] {
+        assert!(!checked.contains("senior post"), "{checked}");
+    }
+}
+
+#[test]
+fn the_next_step_of_a_new_rulebook_leaves_the_recording_to_the_server() {
+    let folder = tempdir().unwrap();
+    run(folder.path(), "new anytown").unwrap();
+    let text = fs::read_to_string(folder.path().join("anytown.yaml")).unwrap();
+    assert!(text.contains("next_step: Hold the planning meeting.\n"), "{text}");
+}

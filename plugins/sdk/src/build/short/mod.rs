@@ -4,6 +4,7 @@
 //! This file splits a rulebook into editions and handles its top-level keys. `clause.rs` expands clauses, and `panel.rs` panels.
 
 mod clause;
+mod code_lists;
 mod due;
 mod england;
 mod example;
@@ -29,7 +30,7 @@ use serde_json::{Value, json};
 use super::draft::Draft;
 use super::examples::Example;
 use super::report::Report;
-use super::yaml::{At, Content, Node, suggestion};
+use super::yaml::{At, Node, suggestion};
 use forms::Either;
 pub(super) use per::Per;
 use values::Values;
@@ -56,7 +57,7 @@ pub(super) struct File {
     edition: Option<Edition>,
     /// Numbers, periods and lists that several clauses use, or that [change on a date](rulebook.md#changes-on-a-date).
     values: Option<BTreeMap<FactName, Value>>,
-    /// The council's own codes with their labels, by list.
+    /// The council's own codes with their labels, by list. A list may be new.
     codes: Option<BTreeMap<Code, Either<Labels, CodeList>>>,
     /// The panels by their codes.
     panels: Option<Either<BTreeMap<Code, panel::ShortPanel>, Vec<Panel>>>,
@@ -234,52 +235,6 @@ impl Expansion<'_> {
             return self.draft.report.error(&name.at, format!("{word} is not a warning.{hint}"));
         };
         self.push("clauses", json!(clause), limit);
-    }
-
-    /// Adds codes to a shared list. A list of the council's own has a `title` and `codes`.
-    fn codes(&mut self, name: &Node, list: &Node) {
-        if list.get("codes").is_some() {
-            return self.draft.define("codes", name, list);
-        }
-        let (shared, word) = (Vocabulary::shared(), name.word().unwrap_or_default());
-        let Some(known) = shared.lists().get(word) else {
-            let lists: Vec<&str> = shared.lists().keys().map(Code::as_str).collect();
-            let hint = suggestion(word, &lists);
-            let text = format!(
-                "{word} is not a shared code list.{hint} A new list needs a title and codes."
-            );
-            self.draft.report.error(&name.at, text);
-            list.entries().iter().for_each(|(code, _)| self.draft.report.excuse(Some(code)));
-            return;
-        };
-        for ((_, label), (code, entry)) in list.entries().iter().zip(list.entries().iter().skip(1))
-        {
-            if entry.is_null() && !label.is_null() && label.at == code.at {
-                let text = "a comma ends this label, and the rest is read as a code. Put the label in quotes.";
-                self.draft.report.warn(&code.at, text);
-            }
-        }
-        let entries = self.draft.report.entries(word, list).iter().map(|(code, entry)| {
-            let entry = match entry.word().filter(|_| !entry.is_null()) {
-                Some(label) => Node::from_json(json!({ "label": label }), &entry.at),
-                None => entry.clone(),
-            };
-            (code.clone(), entry)
-        });
-        let entries: Vec<(Node, Node)> = entries.collect();
-        if let Some(own) = self.draft.rulebook.codes.get_mut(word) {
-            for (code, entry) in &entries {
-                let read = self.draft.report.read(code).zip(self.draft.report.read(entry));
-                if read.is_some_and(|(code, entry)| own.codes.insert(code, entry).is_some()) {
-                    self.draft.report.error(&code.at, format!("this code is in {word} twice."));
-                }
-            }
-            return;
-        }
-        let mut long =
-            Node::from_json(json!({ "title": known.title, "open": known.open }), &list.at);
-        long.set_default("codes", Node { at: list.at.clone(), content: Content::Map(entries) });
-        self.draft.define("codes", name, &long);
     }
 
     /// Adds an entry of the long form that follows from `source`.

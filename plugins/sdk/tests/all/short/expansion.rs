@@ -182,3 +182,43 @@ panels:
         assert_eq!((outcome.failures, outcome.passed), (vec![], 1));
     }
 }
+
+#[test]
+fn a_councils_own_code_list_needs_only_codes_and_labels() {
+    let fact =
+        "facts: { kind_of_care: { type: { code: kinds_of_care }, means: The kind of care. } }";
+    for list in [
+        "{ short_term: Short-term }",
+        "{ title: Kinds of care, codes: { short_term: Short-term } }",
+        "{ title: Kinds of care, codes: { short_term: { label: Short-term } } }",
+    ] {
+        let text = format!("{THREE_LINES}codes: {{ kinds_of_care: {list} }}\n{fact}\n");
+        let rulebook = compiled(&text).unwrap();
+        let policy = newest(&rulebook);
+        assert_eq!(policy.rulebook.codes.get("kinds_of_care").unwrap().title, "Kinds of care");
+        let code = permanence_core::Code::new("short_term").unwrap();
+        assert_eq!(policy.dictionary().vocabulary().label(&code), "Short-term", "{list}");
+    }
+}
+
+/// The only mistake in the smallest rulebook with this line added.
+fn mistake_with(line: &str) -> String {
+    let problems = compiled(&format!("{THREE_LINES}{line}\n")).err().unwrap();
+    assert_eq!(problems.len(), 1, "{problems:?}");
+    problems[0].to_string()
+}
+
+#[test]
+fn a_misspelt_or_half_written_code_list_is_refused() {
+    let misspelt = mistake_with("codes: { documnets: { pen_sketch: Pen sketch } }");
+    assert!(misspelt.contains("Did you mean documents?"), "{misspelt}");
+    let titled = mistake_with("codes: { kinds_of_care: { title: Kinds, short_term: Short } }");
+    assert!(titled.contains("put its codes under the key codes"), "{titled}");
+}
+
+#[test]
+fn a_derived_fact_with_a_built_in_name_is_told_what_that_name_means() {
+    let mistake =
+        mistake_with("facts: { match_approved_on: { first_of: [matched_on], means: Ours. } }");
+    assert!(mistake.contains("built in") && mistake.contains("match was approved"), "{mistake}");
+}

@@ -54,9 +54,12 @@ fn is_accepted(what: &str, schema: &Value, within: &str, answer: &Answered) -> b
         let (pointer, message) = (text(&error["pointer"]), text(&error["message"]));
         let own = pointer.strip_prefix(within).unwrap_or(&pointer).replace('/', "/properties/");
         let named = message.split_once("Missing facts: ").map(|it| it.1.trim_end_matches('.'));
-        let has = |fact: &str| schema["properties"]["facts"]["properties"][fact].is_object();
+        let has = |fact: &str| {
+            let name = fact.rsplit('(').next().unwrap_or(fact).trim_end_matches(')');
+            schema["properties"]["facts"]["properties"][name].is_object()
+        };
         let is_elsewhere =
-            own == "/properties/requestType" && named.is_some_and(|it| !it.split(", ").any(has));
+            own == "/properties/requestType" && named.is_some_and(|it| !it.split("; ").any(has));
         assert!(schema.pointer(&own).is_some() && !is_elsewhere, "{what}: {error} with {schema}");
     }
     false
