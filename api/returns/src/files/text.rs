@@ -156,6 +156,13 @@ mod tests {
     }
 
     #[test]
+    fn a_late_byte_that_is_not_utf8_counts() {
+        let bytes = ["Zoë\n".repeat(CHUNK).as_bytes(), b"Si\xe2n\n"].concat();
+        let (text, encoding) = read(&bytes);
+        assert_eq!((encoding, text.ends_with("Siân\n")), ("windows-1252", true));
+    }
+
+    #[test]
     fn a_character_split_between_chunks_is_decoded() {
         let text = format!("a{}", "é".repeat(CHUNK));
         assert_eq!(read(text.as_bytes()), (text.clone(), "UTF-8"));
