@@ -23,7 +23,7 @@ pub use deadlines::{not_started, too_early_for};
 pub(crate) use last_day::{REVIEWS_KNOWN_TO, inherit, is_read_for_limits};
 use prepared::{AnswerKind, Prepared};
 pub use steps::Evaluation;
-pub use survey::{Applying, Survey, Verdict};
+pub use survey::{ApplyingClauses, Survey, Verdict};
 
 use crate::code::ClauseId;
 use crate::evaluation::{Answer, Capability, ClauseAnswer, Question};

@@ -106,7 +106,7 @@ async fn work(
 async fn mail(state: &AppState, code: &CouncilCode, out: &mut impl Write) -> Result<(), Failure> {
     state.config.mail.check(state.config.is_development())?;
     Mailer::new(&state.config.mail)?;
-    let (mut accepted, mut refused, mut last) = (0, 0, jobs::Sent::default());
+    let (mut accepted, mut refused, mut last) = (0, 0, jobs::MailTotals::default());
     // Sending mail completes tasks, which can make other tasks due. So jobs and mail repeat, and the next run has nothing left
     // to do.
     for round in 0..MAIL_ROUNDS {
@@ -116,7 +116,7 @@ async fn mail(state: &AppState, code: &CouncilCode, out: &mut impl Write) -> Res
             break;
         }
     }
-    let jobs::Sent { waiting, outage, .. } = last;
+    let jobs::MailTotals { waiting, outage, .. } = last;
     writeln!(out, "{code}: {accepted} e-mails sent, {refused} refused, {waiting} waiting")?;
     let Some(problem) = outage else { return Ok(()) };
     let hint = "`permanence config check` or `listMailDeliveries` gives the cause";

@@ -19,7 +19,7 @@ use permanence_service::{Caller, CouncilContext, ServiceError, Services};
 use permanence_store::clock::Clock;
 use permanence_store::idempotency::idempotency_forget_in_txn;
 
-pub use permanence_events::mail::{Sent, send_due as send_mail};
+pub use permanence_events::mail::{MailTotals, send_due as send_mail};
 pub use permanence_service::JOBS_ACTOR as ACTOR;
 
 /// The notice that sends the papers to the chair; the report counts it separately.

@@ -21,7 +21,7 @@ mod timeline;
 use chrono::NaiveDate;
 use serde::{Deserialize, Serialize};
 
-pub use accounts::{Account, GROUPS, Settled, Teller, Told, members, settle};
+pub use accounts::{Account, ChosenFact, FactSource, GROUPS, SourcedValue, members, settle};
 pub use codes::{
     CodedValue, EndReason, EpisodeStart, Leaver, LegalStatus, Placement, PlacementGroup, Provider,
     UnknownCareCode,

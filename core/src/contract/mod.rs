@@ -21,7 +21,7 @@ pub mod tasks;
 mod values;
 
 pub use days::NamedDay;
-pub use effects::{Acts, effects};
+pub use effects::{ClauseEffect, effects};
 pub use origin::{Origin, origin};
 pub use output::Output;
 pub(crate) use output::{Names, name_papers};

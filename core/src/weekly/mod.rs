@@ -21,7 +21,7 @@ use std::collections::BTreeMap;
 
 use chrono::{Days, NaiveDate};
 
-pub use circumstances::{Circumstances, Difference, Present};
+pub use circumstances::{Circumstances, Difference, PresentCircumstances};
 pub use losses::lost_homes;
 pub use past::{PastWait, Retrospect, WaitLimits};
 pub use practice::Practice;

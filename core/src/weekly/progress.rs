@@ -5,7 +5,7 @@ use chrono::{Months, NaiveDate};
 use serde::{Deserialize, Serialize};
 
 use super::course::{Course, MATCH_APPROVED_ON, SETTLING};
-use super::{AssessmentPart, Basis, Present, Reason, long_date};
+use super::{AssessmentPart, Basis, PresentCircumstances, Reason, long_date};
 use crate::care::{ADULT_AGE, Timeline};
 use crate::contract::fact;
 use crate::{Certainty, Code, Facts};
@@ -102,7 +102,7 @@ pub struct Progress {
     /// Whether the plan is adoption, or a placement order implies it.
     pub is_for_adoption: bool,
     /// The child's present circumstances, for comparison with another day.
-    pub present: Present,
+    pub present: PresentCircumstances,
     /// The day since which the child has a permanent home.
     pub(super) home_since: Option<NaiveDate>,
 }
@@ -184,7 +184,7 @@ impl Progress {
             home_lost_on: course.home_lost_on(),
             unreviewed_loss_on: course.unreviewed_loss_on(),
             is_for_adoption,
-            present: Present::of(&course),
+            present: PresentCircumstances::of(&course),
             home_since: home_since(stage, &course),
         })
     }

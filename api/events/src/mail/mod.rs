@@ -10,4 +10,4 @@ mod token;
 mod worker;
 
 pub use mailer::Mailer;
-pub use worker::{Sent, send_due, send_forever};
+pub use worker::{MailTotals, send_due, send_forever};

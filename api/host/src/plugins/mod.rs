@@ -35,7 +35,7 @@ pub mod template;
 
 pub use breaker::BreakerLimits;
 pub use config::{LibraryConfig, PluginsConfig, PluginsConfigError};
-pub use council::{Asked, Council, PluginIdentity, QuestionError};
+pub use council::{Council, EditionQuestion, PluginIdentity, QuestionError};
 pub use councils::Councils;
 pub use digest::Digest;
 pub use embedded::EmbeddedLibrary;

@@ -23,7 +23,7 @@ use crate::tasks::engine::own_work;
 use crate::trackers::record::TrackerEntry;
 use crate::trackers::store::tracker_entries_of_cases;
 use fit::TrackerAssessment;
-pub use fit::{Fit, fits_nowhere, joined_in_error};
+pub use fit::{TrackerFit, fits_nowhere, joined_in_error};
 
 const LOG_TARGET: &str = "permanence_api::panel::tasks::settle";
 
@@ -35,12 +35,12 @@ const PAGE: usize = 200;
 pub async fn update_trackers(
     context: &CouncilContext,
     only: Option<Vec<CaseId>>,
-) -> Result<HashMap<CaseId, Fit>, ServiceError> {
+) -> Result<HashMap<CaseId, TrackerFit>, ServiceError> {
     let today = context.services.today();
     if !context.policy(today)?.rulebook.has_tracker_conditions() {
         return Ok(HashMap::new());
     }
-    let board = context.services.kept.of::<CaseCache<Fit>>(&context.caller.council);
+    let board = context.services.kept.of::<CaseCache<TrackerFit>>(&context.caller.council);
     let memory = PerCase::load(context, &*board, Cache::Findings, today).await?;
     let mut unknown = distinct(match only {
         Some(ids) => ids,
@@ -58,7 +58,7 @@ pub async fn update_trackers(
 pub(super) async fn update_changed(context: &CouncilContext) -> Result<(), ServiceError> {
     let today = context.services.today();
     if context.policy(today)?.rulebook.has_tracker_conditions() {
-        let board = context.services.kept.of::<CaseCache<Fit>>(&context.caller.council);
+        let board = context.services.kept.of::<CaseCache<TrackerFit>>(&context.caller.council);
         let memory = PerCase::load(context, &*board, Cache::Findings, today).await?;
         update(context, &memory, &distinct(memory.missing(context).await?)).await?;
     }
@@ -68,9 +68,9 @@ pub(super) async fn update_changed(context: &CouncilContext) -> Result<(), Servi
 /// Updates the entries of these cases, and returns the sections that each child fits.
 async fn update(
     context: &CouncilContext,
-    memory: &PerCase<'_, Fit>,
+    memory: &PerCase<'_, TrackerFit>,
     cases: &[CaseId],
-) -> Result<HashMap<CaseId, Fit>, ServiceError> {
+) -> Result<HashMap<CaseId, TrackerFit>, ServiceError> {
     let mut fits = HashMap::new();
     for page in cases.chunks(PAGE) {
         let assessed = match Box::pin(assess(context, page.to_vec())).await {
