@@ -1,7 +1,5 @@
 //! The records of an invented child, as if staff had entered them.
 
-use std::sync::Arc;
-
 use chrono::{DateTime, NaiveDate};
 use permanence_cases::care_events::record::CareEvent;
 use permanence_cases::facts::child::Child;
@@ -20,18 +18,7 @@ pub(super) fn without_records(born: NaiveDate) -> Result<Child, Failure> {
         "id": CaseId::generate(), "reference": "", "dateOfBirth": born, "status": "open", "source": "api", "details": {},
         "version": 1, "restricted": false, "createdAt": DateTime::UNIX_EPOCH, "updatedAt": DateTime::UNIX_EPOCH,
     }))?;
-    let (events, withdrawn, said, listed, stated) = Default::default();
-    Ok(Child {
-        case,
-        events,
-        withdrawn,
-        impossible: Vec::new(),
-        said,
-        listed,
-        stated,
-        coverage: Arc::default(),
-        first_day: None,
-    })
+    Ok(Child::new(case))
 }
 
 pub(super) fn add_event(

@@ -12,7 +12,7 @@ use permanence_store::{Conn, StoreError};
 use super::record::{CaseAccess, Loan};
 use super::sealed::Sealed;
 use super::store::with_duplicates;
-use super::store_readers::{access_list_of, guards, guards_for_person};
+use super::store_readers::{access_list_of, guards_for_person};
 use crate::audit::kinds::CASE;
 use crate::case_people;
 use crate::fact_sheet::local_day;
