@@ -13,7 +13,7 @@ use permanence_api::auth::{Authenticator, DevelopmentKey, Minted, Role};
 use permanence_api::build_server;
 use permanence_api::clock::Clock;
 use permanence_api::config::Config;
-use permanence_api::jobs::{self, Sent, send_mail};
+use permanence_api::jobs::{self, MailTotals, send_mail};
 use permanence_api::plugins::Councils;
 use permanence_api::routes;
 use permanence_api::service::Services;
@@ -146,7 +146,7 @@ impl TestApp {
     }
 
     /// Lets the server send the mail that is due, as it does every minute.
-    pub async fn send_mail(&self, council: &str) -> Sent {
+    pub async fn send_mail(&self, council: &str) -> MailTotals {
         let council = council.parse().expect("a code");
         self.in_server(async move |services| send_mail(&services, &council).await)
             .await

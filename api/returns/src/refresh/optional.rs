@@ -1,4 +1,5 @@
-//! Decides what the SSD's optional tables replace for one child. They are stored only for a child in care.
+//! Merges one child's rows from the two optional tables of an SSD extract, assessments and families, with the rows that
+//! earlier extracts stored. These tables are stored only for a child in care.
 
 use chrono::{Months, NaiveDate};
 use permanence_core::care::FactSource;
@@ -14,7 +15,8 @@ use crate::ssd::{self, SsdPeriod};
 
 pub(super) const ASSESSMENTS: Table = Table::SsdCinAssessments;
 
-/// A table without any assessment for so long is cut off. Mosaic's published query covers one fixed year.
+/// If no child has had an assessment for this long before an extract, its table is taken to lack the recent ones. The published
+/// query for the case system Mosaic has this fault: it covers one fixed year.
 const MAX_PAUSE: Months = Months::new(3);
 
 impl Table {
@@ -35,7 +37,8 @@ impl Refresh {
         self.are_new_cases_hidden = true;
     }
 
-    /// Whether a complete extract has a table of assessments that cannot show a missing one. `latest` is its last day.
+    /// Whether an extract was declared complete although its table of assessments ends too early. `latest` is the day of the
+    /// table's latest assessment.
     pub(super) fn lacks_recent_assessments(&self, latest: Option<NaiveDate>) -> bool {
         let table = self.deliveries.get(&Piece::of(ASSESSMENTS)).filter(|_| self.declared.complete);
         table.is_some_and(|it| latest < it.to.checked_sub_months(MAX_PAUSE))
@@ -43,7 +46,9 @@ impl Refresh {
 }
 
 impl Merging<'_> {
-    /// Like [`Self::list`], for the table of assessments or of families.
+    /// The child's new row for the table of assessments or of families; `None` if the stored row stays. `delivered` is the day of
+    /// the new extract, and `stored` is the stored row with the day on which it was written. An extract that is older than the
+    /// stored row replaces it only if the sender has confirmed the import.
     pub(super) fn list_of_periods(
         &mut self,
         table: Table,
@@ -52,15 +57,15 @@ impl Merging<'_> {
     ) -> Option<SourceFacts> {
         let (written, old) = stored.unzip();
         let (piece, old) = (Piece::of(table), old.unwrap_or_default());
-        let before =
+        let stored_known_to =
             written.map(|day| self.before.known_on(table.name(), day, &self.refresh.earlier));
         let facts = match table {
-            _ if before > Some(delivered) && !self.refresh.confirmed => None,
+            _ if stored_known_to > Some(delivered) && !self.refresh.confirmed => None,
             ASSESSMENTS => self.assessments(old, delivered),
             _ => self.family(),
         };
         let Some(facts) = facts else {
-            self.days.extend(before.map(|day| (piece, day)));
+            self.days.extend(stored_known_to.map(|day| (piece, day)));
             return None;
         };
         self.known_to(piece, delivered);

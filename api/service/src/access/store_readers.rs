@@ -42,7 +42,13 @@ row! {
 
 code_fields!(Loan);
 
-/// The query for a person's [`AccessList`], for the whole council or for one case.
+/// The query for a person's [`AccessList`], for the whole council or for one case. It returns three kinds of row:
+///
+/// - the id of each restricted case, and whether the case may name the person;
+/// - the id of each case with a grant or an exclusion for the person, and `true`;
+/// - no id, if the person has left the council.
+///
+/// A case with `true` needs its [`Guard`] to decide; a restricted case with `false` is simply hidden.
 #[macro_export]
 macro_rules! access_list {
     ($council:expr, $person:expr, $today:expr $(, $case:expr)?) => {{
