@@ -1,7 +1,6 @@
 //! The facts that a child's records give on a day.
 
 use std::collections::BTreeMap;
-use std::sync::Arc;
 
 use chrono::NaiveDate;
 use chrono::{DateTime, Utc};
@@ -90,17 +89,7 @@ fn dictionary() -> Dictionary {
 }
 
 fn facts(case: &Case, events: &[CareEvent], said: &[CaseFact], as_of: &str) -> Facts {
-    let child = Child {
-        case: case.clone(),
-        events: events.to_vec(),
-        withdrawn: Vec::new(),
-        impossible: Vec::new(),
-        said: said.to_vec(),
-        listed: Vec::new(),
-        stated: Vec::new(),
-        coverage: Arc::default(),
-        first_day: None,
-    };
+    let child = Child { events: events.to_vec(), said: said.to_vec(), ..Child::new(case.clone()) };
     child.facts(&dictionary(), day(as_of)).unwrap()
 }
 
