@@ -43,6 +43,8 @@ class Request:
 class Response:
     status: int
     content: bytes
+    # Why the work that went on after the response failed.
+    later_problem: str = ""
 
     def json(self) -> Any:
         return json.loads(self.content or "{}")
@@ -51,7 +53,7 @@ class Response:
     def problem(self) -> str:
         """Why the request failed; empty if it succeeded."""
         if self.status < 300:
-            return ""
+            return self.later_problem
         with contextlib.suppress(ValueError):
             problem = self.json()
             return " ".join([str(self.status), problem.get("detail", ""), *(f"{one.get('pointer', '')} {one.get('message', '')}" for one in problem.get("errors", []))])
@@ -88,19 +90,22 @@ class Client:
         received = self.connection.getresponse()
         response, self.last_used = Response(received.status, received.read()), time.monotonic()
         if response.status == 202:
-            self.wait_for_import(received.headers["location"])
+            response.later_problem = self.wait_for_import(received.headers["location"])
         return response
 
-    def wait_for_import(self, location: str) -> None:
-        """Imports and their undoing go on after the response, and that work is part of their cost."""
+    def wait_for_import(self, location: str) -> str:
+        """Imports and their undoing go on after the response, and that work is part of their cost. Returns the problem, if it fails."""
         if "/imports/" not in location:
-            return
+            return ""
         deadline = time.monotonic() + RESPONSE_SECONDS
         while time.monotonic() < deadline:
             time.sleep(0.2)
             record = self.require("system", Request("getImport", {"importId": location.rpartition("/")[2]}))
-            if (record.get("undo") or record)["status"] in ("succeeded", "failed"):
-                return
+            work = record.get("undo") or record
+            if work["status"] == "succeeded":
+                return ""
+            if work["status"] == "failed":
+                return f"failed after the response: {work.get('problem')}"
         raise SweepError("an import does not end")
 
     def require(self, caller: str | None, request: Request) -> Any:

@@ -2,6 +2,7 @@
 
 import os
 import re
+import secrets
 import subprocess
 import tempfile
 from collections.abc import Iterator
@@ -31,6 +32,7 @@ FOR_COUNCIL = {
     "import": f"files --again --council {COUNCIL} --url {{address}} --token {{token}}",
     "backup": "backup",
     "restore": "backup --replace",
+    "secrets discard-lost": "--config new-key.toml",
 }
 # These run only once, with the smallest council and the first database.
 FOR_NO_COUNCIL = {
@@ -53,8 +55,7 @@ ONLY_ON_SQLITE = ("backup", "restore")
 MOVE = "database move"
 # Commands that are not run, each with the reason.
 EXCUSED = {
-    "demo": "it registers webhooks for addresses that are not the sweep's; `sandbox` does the same kind of work",
-    "secrets discard-lost": "it needs a lost key, and reads only the webhooks",
+    "demo": "it delivers a webhook to an address that is not the sweep's; `sandbox` does the same kind of work",
 }
 
 
@@ -100,14 +101,28 @@ def measure_command(installation: Installation, name: str, arguments: list[str])
     return run_measured(installation, name, arguments)
 
 
+def write_input(installation: Installation, name: str, children: int) -> None:
+    """Writes the files that a command reads, so that it also runs without the commands before it."""
+    folder = installation.folder
+    if name == "evaluate":
+        (folder / "children.jsonl").write_text(installation.run("invent", "--children", str(children)))
+    elif name == "restore" and not (folder / "backup").exists():
+        installation.run("backup", "backup")
+    elif name == "secrets discard-lost":
+        (folder / "new.key").touch(0o600)
+        (folder / "new.key").write_text(secrets.token_hex(32))
+        (folder / "new-key.toml").write_text('[secrets]\nkey_file = "new.key"\n')
+    elif name == "rulebook build":
+        installation.run("rulebook", "new", "anytown")
+    elif name == "plugin check" and not (folder / "plugins").exists():
+        installation.run("plugin", "export", "plugins")
+
+
 def sweep_commands(installation: Installation, children: int, token: str, pattern: re.Pattern[str], is_first: bool) -> Iterator[Measurement]:
     for name, arguments in (FOR_COUNCIL | (FOR_NO_COUNCIL if is_first else {})).items():
         if not pattern.search(name) or (installation.postgres and name in ONLY_ON_SQLITE):
             continue
-        if name == "evaluate":
-            (installation.folder / "children.jsonl").write_text(installation.run("invent", "--children", str(children)))
-        if "anytown.yaml" in arguments and not (installation.folder / "anytown.yaml").exists():
-            installation.run("rulebook", "new", "anytown")
+        write_input(installation, name, children)
         # An installed program holds its plugins, and another build has them beside it.
         libraries = (next(folder.glob(f"*{COUNCIL}.so"), None) for folder in (installation.folder / "plugins", installation.program.parent))
         library = next(filter(None, libraries), "")

@@ -16,6 +16,7 @@ FACT = "specialGuardianshipOrderOn"
 
 # Operations that are not called, each with the reason.
 EXCUSED = {
+    "ratifyUrgentDecision": "Derby's decisions outside panel need no ratification",
     "recordRecommendation": "Derby's panel decides every request itself",
     "submitCouncilForm": "Derby has no form about the whole council",
 }
@@ -68,13 +69,13 @@ RECIPES: dict[str, Recipe] = {
     # Access and retention
     "grantCaseAccess": Recipe(body={"person": "$colleague"}, after=("restriction",)),
     "setCaseRestriction": Recipe(body={"restricted": True, "people": ["$worker", "head"]}),
-    "takeEmergencyAccess": Recipe(body={"reference": "$reference"}, after=("restriction",)),
+    "takeEmergencyAccess": Recipe(body={"reference": "$reference"}, after=("reference", "restrictionToHead")),
     "createRedaction": Recipe(after=("textToRedact",)),
     # Other systems
     "getExternalCase": Recipe({"externalId": "$externalId"}, after=("externalCase",)),
     "putExternalCase": Recipe({"externalId": "$externalId"}, {"reference": "$reference"}),
     "getExternalBooking": Recipe({"externalId": "$externalId"}, after=("externalBooking",)),
-    "putExternalBooking": Recipe({"externalId": "$externalId"}, {"caseId": "$newCaseId"}),
+    "putExternalBooking": Recipe({"externalId": "$externalId"}, {"caseId": "$newCaseId", "sittingId": "$comingSittingId"}),
     "getExternalPaper": Recipe({"externalId": "$externalId"}, after=("externalPaper",)),
     "putExternalPaper": Recipe({"externalId": "$externalId"}, {"externalRefs": [], "bookingId": "$newBookingId"}),
     "getExternalPerson": Recipe({"externalId": "$externalId"}, after=("externalPerson",)),
@@ -99,7 +100,7 @@ RECIPES: dict[str, Recipe] = {
     "moveBooking": Recipe(body={"sittingId": "$newSittingId"}),
     "setBookingCarers": Recipe(body={"carers": ["Jo Heath"]}),
     "submitPaperwork": Recipe(body={"externalRefs": []}),
-    "downloadPaperFile": Recipe(after=("paperFile",)),
+    "downloadPaperFile": Recipe({"paperId": "$newPaperId"}, after=("paperFile",)),
     "overridePaperworkRemoval": Recipe({"bookingId": "$lateBookingId"}),
     # Decisions and minutes
     "adjournBooking": ON_HEARD_BOOKING,
@@ -135,6 +136,7 @@ SOURCES: dict[str, Source] = {
     "reportId": Source("createExceptionReport", Recipe({"caseId": "$newCaseId"}), caller="worker"),
     # Access and retention
     "restriction": Source("setCaseRestriction", pointer=None),
+    "restrictionToHead": Source("setCaseRestriction", Recipe(body={"people": ["head"]}), None),
     "accessId": Source("grantCaseAccess"),
     "holdId": Source("createHold"),
     "textToRedact": Source("createAction", Recipe(body={"description": "Her aunt spoke of the move."})),
@@ -165,7 +167,8 @@ SOURCES: dict[str, Source] = {
     "heardBookingId": Source("overridePaperworkRemoval"),
     "attendance": Source("recordAttendance", pointer=None),
     "paperId": Source("getBooking", pointer="papers/0/id"),
-    "paperFile": Source("uploadPaperFile", pointer=None),
+    "newPaperId": Source("getBooking", Recipe({"bookingId": "$newBookingId"}), "papers/0/id"),
+    "paperFile": Source("uploadPaperFile", Recipe({"paperId": "$newPaperId"}), None),
     # Decisions and minutes
     "decisionId": Source("recordDecision", caller="chair"),
     "letterId": Source("listTasks", Recipe({"decisionId": "$decisionId", "kind": "letter"}), "items/0/id"),

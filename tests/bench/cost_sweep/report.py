@@ -1,5 +1,6 @@
 """Prints the results for one database: the worst costs, the worst growth, the aims, and what never succeeded."""
 
+import re
 from collections import defaultdict
 from dataclasses import dataclass
 
@@ -8,6 +9,8 @@ from .results import CouncilResults, Measurement
 
 # Below this many milliseconds in the large council, growth is mostly noise.
 NOTICEABLE = 1
+# The problem of a response with a 5xx, also to a request that prepared the measured one.
+SERVER_ERROR = re.compile(r"(not prepared: \w+: )?5\d\d")
 
 
 @dataclass
@@ -75,16 +78,21 @@ def print_aims(councils: list[CouncilResults], rows: list[Row]) -> None:
 
 
 def print_failures(council: CouncilResults) -> int:
-    """Prints what never succeeded, and each 5xx. Returns their number."""
+    """Prints what never succeeded, and each 5xx, and returns their number. Also prints the refusals that left a caller unmeasured."""
     by_name: dict[str, list[Measurement]] = defaultdict(list)
     for measurement in council.measurements:
         by_name[measurement.name].append(measurement)
-    failures = [f"{one.name} ({one.caller}): {one.problem:.300}" for one in council.measurements if one.problem.startswith("5")]
+    failures = [f"{one.name} ({one.caller}): {one.problem:.300}" for one in council.measurements if SERVER_ERROR.match(one.problem)]
+    refusals: list[str] = []
     for name, calls in by_name.items():
         if all(call.problem for call in calls):
             # A 403 says least about what is wrong.
             call = min(calls, key=lambda call: call.problem.startswith("403"))
             failures.append(f"{name} never succeeded ({call.caller}): {call.problem:.300}")
+        else:
+            refusals += (f"{name} ({call.caller}): {call.problem:.150}" for call in calls if call.problem and not call.problem.startswith("403"))
+    if refusals:
+        print(f"\n{council.children} children: refused to some callers, with another status than 403", *refusals, sep="\n  ")
     print(f"\n{council.children} children: {len(by_name)} operations, variants and commands, {len(failures)} failures", *failures, sep="\n  ")
     return len(failures)
 
