@@ -124,12 +124,21 @@ fn finish(mut document: OpenApi) -> Value {
         )),
     );
     let mut document = serde_json::to_value(&document).unwrap_or_default();
+    order_extensions(&mut document);
     limit_filters(&mut document);
     super::values::explain(&mut document);
     super::open::mark(&mut document);
     super::codes::open(&mut document);
     super::code_lists::name(&mut document);
     super::examples::complete(document)
+}
+
+/// Puts each operation's permission last. `utoipa` writes extensions in an order that differs between runs.
+fn order_extensions(document: &mut Value) {
+    for operation in super::operations_mut(document).filter_map(Value::as_object_mut) {
+        let permission = operation.shift_remove_entry(super::sketch::PERMISSION);
+        operation.extend(permission);
+    }
 }
 
 /// Gives the entries of filters the format of the names that they accept.

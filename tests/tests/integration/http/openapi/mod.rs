@@ -193,6 +193,6 @@ fn every_handler_is_in_the_specification() {
     // These serve the docs page, the metrics and the sandbox's screens, which are not part of the API.
     assert_eq!(
         found.into_iter().collect::<Vec<_>>(),
-        ["http/src/docs.rs", "http/src/server.rs", "src/cli/sandbox/screens.rs"]
+        ["http/src/docs.rs", "http/src/server.rs", "play/src/sandbox/screens.rs"]
     );
 }
