@@ -29,7 +29,7 @@ impl Papers {
         Self::schemas(policy, question, answer, [entry]).pop().unwrap_or_default()
     }
 
-    /// Like [`schema`], for several entries in their order.
+    /// Like [`Self::schema`], for several entries in their order.
     pub fn schemas<'a>(
         policy: &Policy,
         question: &Question,
