@@ -101,6 +101,7 @@ fn ssd_tables_and_a_sync_agree_in_derby() {
 }
 
 #[test]
+#[ignore = "takes minutes: run ./test --release"]
 fn ssd_tables_and_a_sync_agree_in_east_riding() {
     assert_both_ways_agree("east-riding");
 }

@@ -129,6 +129,7 @@ async fn the_examples_work_in_the_order_of_the_page_and_get_the_recorded_respons
 }
 
 #[tokio::test]
+#[ignore = "takes minutes: run ./test --release"]
 async fn the_examples_work_in_another_order_on_another_day() {
     let order = |operation: &str| {
         let mut hasher = DefaultHasher::new();

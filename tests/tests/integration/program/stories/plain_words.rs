@@ -94,6 +94,7 @@ fn with_lists(book: Book) -> Book {
 }
 
 #[test]
+#[ignore = "takes minutes: run ./test --release"]
 fn every_story_has_plain_sentences_and_different_titles() {
     let books: Vec<Book> = books().into_iter().map(with_lists).collect();
     let reports = stories::run_with_variations(&API, &books, true, &|_, _| false).unwrap();
@@ -158,6 +159,7 @@ fn the_rules_of_a_clause_that_have_different_steps_have_different_messages() {
 }
 
 #[tokio::test]
+#[ignore = "takes minutes: run ./test --release"]
 async fn the_tasks_of_every_sandbox_have_plain_and_different_titles() {
     let mut titles = BTreeSet::new();
     for council in councils().iter().map(|it| it.code().to_string()) {

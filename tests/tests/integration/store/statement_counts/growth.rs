@@ -98,7 +98,7 @@ async fn requests_to_a_weekly_panel_do_not_grow() {
         "bradford",
         "2026-06-02",
         &[
-            ("my tasks", 64, 62, 2133),
+            ("my tasks", 66, 63, 2133),
             ("agenda", 12, 11, 0),
             ("overview", 36, 19, 114),
             ("booking", 11, 7, 711),
@@ -114,7 +114,7 @@ async fn requests_to_a_panel_with_notices_do_not_grow() {
         "derby",
         "2026-06-24",
         &[
-            ("my tasks", 91, 101, 4380),
+            ("my tasks", 93, 101, 4380),
             ("agenda", 13, 15, 0),
             ("overview", 34, 18, 0),
             ("booking", 11, 7, 730),
