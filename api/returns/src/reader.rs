@@ -85,7 +85,7 @@ pub fn open(files: &[SourceFile<'_>], context: &Context<'_>) -> io::Result<Impor
 
 /// As [`open`], after earlier imports and without the tables that a trial holds back. `cases` has the reference and date
 /// of birth of each stored case; they show which of the two ids in an SSD extract is the council's reference. It also keeps the
-/// [plain tables](Reader::take_plain) whose headings are claimed.
+/// [plain tables](ImportReader::take_plain) whose headings are claimed.
 pub fn open_mapped(
     files: &[SourceFile<'_>],
     context: &Context<'_>,
