@@ -1,4 +1,4 @@
-//! The pages that stand in for a paper's file in the pack of a sitting. Each prints a record, or says why the file is missing.
+//! The pages that replace a paper's file in the pack of a sitting. Each prints a record, or says why the file is missing.
 
 use permanence_pages::{Block, Document, Omission, Text};
 use permanence_panel::papers::file_type::FileType;

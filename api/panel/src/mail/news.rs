@@ -82,7 +82,7 @@ pub(super) struct DueTask {
     pub(super) name: String,
 }
 
-/// One thing that one person is to be told.
+/// One piece of information that is to be emailed to one person.
 #[derive(Clone)]
 pub(super) struct News<'a> {
     pub(super) to: &'a Recipient,

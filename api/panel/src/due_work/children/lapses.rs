@@ -22,7 +22,7 @@ pub(super) fn is_about_place(task: &Task) -> bool {
 }
 
 /// Whether a notice is about a hearing that is over.
-/// A notice migrated from an older database is left alone, because it may have been sent.
+/// A notice migrated from an older database is not changed, because it may have been sent.
 fn is_too_late(file: &ChildFile<'_>, notice: &Task) -> bool {
     let booking = file.booking(notice.booking_id);
     let held_on = notice.sitting_id.and_then(|id| file.panel.held_on(id));
