@@ -8,7 +8,7 @@ use permanence_service::audit::kinds::{CASE, CASE_ACCESS, HOLD};
 use permanence_service::spelled_like;
 use permanence_store::ids::CaseId;
 use permanence_store::schema::{audit_events, cases, lost_protections};
-use permanence_store::{Conn, Document, Moment, StoreError, Tx, on};
+use permanence_store::{Conn, Document, Moment, StoreError, Tx, load_together, on};
 
 use super::record::{Positions, Protected, Protections};
 use super::returned::LOG_ACTOR;
@@ -20,18 +20,21 @@ pub(super) async fn protection_positions(
     conn: &mut Conn,
     council: &CouncilCode,
 ) -> Result<Positions, StoreError> {
+    // Any change of a restricted case can take a worker off it.
+    let last_change = audit_events::table
+        .filter(audit_events::council.eq(council.as_str()))
+        .filter(audit_events::case_id.eq(cases::id.nullable()))
+        .filter(audit_events::subject_kind.eq(CASE.name))
+        .filter(audit_events::document.is_not_null())
+        .order(audit_events::seq.desc())
+        .select(audit_events::seq);
     let restricted = cases::table
         .filter(cases::council.eq(council.as_str()))
         .filter(cases::restricted)
-        .select(cases::id.nullable());
-    // Any change of a restricted case can take a worker off it.
-    let of_restricted = audit_events::table
-        .filter(audit_events::council.eq(council.as_str()))
-        .filter(audit_events::case_id.eq_any(restricted))
-        .filter(audit_events::subject_kind.eq(CASE.name))
-        .filter(audit_events::document.is_not_null())
-        .select((audit_events::case_id, audit_events::seq));
-    let mut events: Vec<(Protected, i64)> = on!(conn, load(of_restricted))?;
+        .select((cases::id, last_change.single_value()));
+    let restricted: Vec<(CaseId, Option<i64>)> = on!(conn, load(restricted))?;
+    let mut events: Vec<(Protected, i64)> =
+        restricted.into_iter().filter_map(|(id, seq)| Some((Some(id), seq?))).collect();
     events.extend(changes(conn, council).await?.into_iter().map(|(of, seq, _)| (of, seq)));
     events.sort_unstable();
     Ok(events.into_iter().collect())
@@ -47,11 +50,11 @@ pub(super) async fn changed_by_people(
     Ok(events.into_iter().filter(|it| it.2 != LOG_ACTOR).map(|(of, seq, _)| (of, seq)).collect())
 }
 
-/// Every logged change of a restriction, access or hold, with its case, its position and its author.
-async fn changes(
-    conn: &mut Conn,
-    council: &CouncilCode,
-) -> Result<Vec<(Protected, i64, String)>, StoreError> {
+/// A logged change with its case, its position and its author.
+type ChangeRow = (Protected, i64, String);
+
+/// Every logged change of a restriction, access or hold.
+async fn changes(conn: &mut Conn, council: &CouncilCode) -> Result<Vec<ChangeRow>, StoreError> {
     let changes = audit_events::table
         .filter(audit_events::council.eq(council.as_str()))
         .filter(audit_events::document.is_not_null())
@@ -59,10 +62,13 @@ async fn changes(
         .select((audit_events::case_id, audit_events::seq, audit_events::actor));
     let of_records =
         changes.filter(audit_events::subject_kind.eq_any([HOLD.name, CASE_ACCESS.name]));
-    let of_cases = changes
-        .filter(audit_events::operation.eq_any([RESTRICT, MERGE, UNDO_MERGE]))
-        .filter(audit_events::case_id.is_not_null());
-    Ok(on!(conn, load(of_records.union_all(of_cases)))?)
+    let of_cases = changes.filter(audit_events::operation.eq_any([RESTRICT, MERGE, UNDO_MERGE]));
+    load_together! { conn;
+        of_records: ChangeRow = of_records;
+        of_cases: ChangeRow = of_cases;
+    }
+    // With a condition on the case in the query, SQLite would read every event of every case.
+    Ok(of_records.into_iter().chain(of_cases.into_iter().filter(|it| it.0.is_some())).collect())
 }
 
 /// The time and the user of an event.
