@@ -1,8 +1,8 @@
 //! Reads one case, its retention and the caller's access to it in one statement, for `getCase`.
 
 use permanence_core::CouncilCode;
-use permanence_service::access::is_in_scope;
 use permanence_service::access::readers::AccessList;
+use permanence_service::access::{OneCase, is_in_scope};
 use permanence_service::signs::Signs;
 use permanence_service::{Caller, ServiceError, Services};
 use permanence_store::Conn;
@@ -28,7 +28,7 @@ impl UnscopedCase {
         council: &CouncilCode,
         person: &str,
         id: CaseId,
-    ) -> Result<(Self, Option<AccessList>), ServiceError> {
+    ) -> Result<(Self, Option<(OneCase, AccessList)>), ServiceError> {
         let today = services.today();
         let read =
             async |conn: &mut Conn| case_get_with_access(conn, council, id, person, today).await;

@@ -213,7 +213,7 @@ pub(crate) async fn case_list_for_search(
         if is_short {
             query = query.select(shown_columns!());
         }
-        within_scope!(query, scope);
+        within_scope!(query, council, scope);
         let workers = &filter.social_worker;
         query = query
             .filter_if(!status.is_empty(), dsl::status.eq_any(&status))

@@ -35,7 +35,7 @@ pub async fn case_exists_like(
             .filter(cases::date_of_birth.eq(child.date_of_birth))
             .select(cases::given_name)
             .into_boxed::<Db>();
-        within_scope!(query, scope);
+        within_scope!(query, council, scope);
         query
     })?;
     Ok(given_names.iter().any(|it| folded(it.as_deref()).starts_with(&given)))
@@ -54,7 +54,7 @@ pub(crate) async fn case_ids_by_name(
             .order((cases::family_name_key.asc(), cases::id.asc()))
             .select((cases::id, cases::given_name, cases::family_name))
             .into_boxed::<Db>();
-        within_scope!(query, scope);
+        within_scope!(query, council, scope);
         query
     })?;
     let found = all.into_iter().filter(|it| names.matches(it.1.as_deref(), it.2.as_deref()));

@@ -22,7 +22,7 @@ use super::{Conn, Location, StoreError, copies, private, sqlite};
 use applied_versions::__diesel_schema_migrations as versions_table;
 
 /// The format of a database that has all migrations. `permanence --version` prints it.
-pub const FORMAT: u32 = 29;
+pub const FORMAT: u32 = 30;
 
 const POSTGRES: EmbeddedMigrations = embed_migrations!("../../migrations/postgres");
 const SQLITE: EmbeddedMigrations = embed_migrations!("../../migrations/sqlite");

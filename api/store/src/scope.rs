@@ -32,30 +32,29 @@ impl CaseScope {
 /// With `case: column` the query is on records that belong to a case; without it, on `cases` itself.
 #[macro_export]
 macro_rules! within_scope {
-    ($query:ident, $scope:expr) => {
-        $crate::within_scope!(@apply $query, $scope, cases::id, $crate::within_scope!(@is_own $scope));
+    ($query:ident, $council:expr, $scope:expr) => {
+        $crate::within_scope!($query, $council, $scope, case: $crate::schema::cases::id)
     };
-    ($query:ident, $council:expr, $scope:expr, case: $case:expr) => {
-        $crate::within_scope!(@apply $query, $scope, $case, {
-            let own = cases::table.filter(cases::council.eq($council.as_str())).filter($crate::within_scope!(@is_own $scope));
-            $case.nullable().eq_any(own.select(cases::id.nullable()))
-        });
-    };
-    (@apply $query:ident, $scope:expr, $case:expr, $covered:expr) => {{
-        #[allow(unused_imports, reason = "each form needs some of them")]
-        use {
-            ::diesel::{BoolExpressionMethods as _, NullableExpressionMethods as _},
-            $crate::schema::cases,
-        };
+    ($query:ident, $council:expr, $scope:expr, case: $case:expr) => {{
+        use ::diesel::{BoolExpressionMethods as _, CombineDsl as _, NullableExpressionMethods as _};
+        use $crate::schema::cases;
         if !$scope.all {
-            $query = $query.filter($covered);
+            let scoped = ::diesel::alias!(cases as scoped);
+            let of_council = || {
+                scoped
+                    .filter(scoped.field(cases::council).eq($council.as_str()))
+                    .select(scoped.field(cases::id).nullable())
+            };
+            // Each part uses an index. With `OR` in one query, SQLite would read every case of the council.
+            // A comparison with null is never true, so an empty member of the scope adds no cases.
+            let own = of_council()
+                .filter(scoped.field(cases::social_worker).eq(&$scope.worker))
+                .union_all(of_council().filter(scoped.field(cases::team).eq_any(&$scope.teams)))
+                .union_all(of_council().filter(scoped.field(cases::id).eq_any(&$scope.cases)));
+            $query = $query.filter($case.nullable().eq_any(own));
         }
         if !$scope.hidden.is_empty() {
             $query = $query.filter($case.is_null().or($case.ne_all(&$scope.hidden)));
         }
     }};
-    // A comparison with null is never true, so an empty member of the scope adds no cases.
-    (@is_own $scope:expr) => {
-        cases::social_worker.eq(&$scope.worker).or(cases::team.eq_any(&$scope.teams)).or(cases::id.eq_any(&$scope.cases))
-    };
 }

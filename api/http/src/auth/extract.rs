@@ -18,7 +18,7 @@ use utoipa::openapi::schema::Schema;
 use permanence_host::plugins::Councils;
 use permanence_service::Services;
 use permanence_service::access::readers::AccessList;
-use permanence_service::access::{CallerAccess, Limits, Preloaded};
+use permanence_service::access::{CallerAccess, Limits, OneCase, Preloaded};
 use permanence_service::rights::{Right, Scope};
 
 use super::address::Address;
@@ -69,18 +69,21 @@ impl<S: Scope> PendingAuthz<S> {
         (self.who.services(), self.who.council(), self.who.principal())
     }
 
-    /// Loads the scope. `list` is the caller's list for the case in the path. With it, the resulting scope must not be used for
+    /// Loads the scope. `of_case` has the caller's list for the case in the path. With it, the resulting scope must not be used for
     /// other cases.
-    pub async fn complete(self, list: Option<AccessList>) -> Result<Authz<S>, Problem> {
+    pub async fn complete(
+        self,
+        of_case: Option<(OneCase, AccessList)>,
+    ) -> Result<Authz<S>, Problem> {
         let (services, council, principal) = self.parts();
         // A handler that passes the list has already loaded the case in the same query.
-        let has_case = list.is_some();
+        let has_case = of_case.is_some();
         // A query can name other cases, and the audit log checks those against the scope.
-        let only_case = self.case_id.filter(|_| self.request.query_string().is_empty());
-        let preloaded = match only_case.zip(list) {
-            Some((case_id, list)) => Preloaded::for_case(case_id, list),
-            None => Preloaded::default(),
-        };
+        let of_case = of_case.filter(|(it, _)| {
+            Some(it.id) == self.case_id && self.request.query_string().is_empty()
+        });
+        let preloaded =
+            of_case.map(|(case, list)| Preloaded::for_case(case, list)).unwrap_or_default();
         let limits =
             self.who.address.limits(services, council, principal, S::RIGHT, preloaded).await?;
         // An empty scope would not stop a person who has left: imports, reports and the audit log do not use the scope.

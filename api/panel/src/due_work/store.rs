@@ -72,7 +72,7 @@ pub(super) async fn case_ids_with_siblings(
             .filter(cases::council.eq(council.as_str()))
             .select(cases::id)
             .into_boxed::<Db>();
-        within_scope!(query, scope);
+        within_scope!(query, council, scope);
         query
     })?;
     let together = bookings::table.filter(bookings::item_id.is_not_null());

@@ -9,6 +9,7 @@ use permanence_core::CouncilCode;
 use permanence_store::ids::{AnyId, CaseId, SittingId};
 use permanence_store::{Conn, StoreError};
 
+use super::OneCase;
 use super::chairs::Chairing;
 use super::claims::Claim;
 use super::readers::{AccessList, Guards};
@@ -37,7 +38,7 @@ pub(super) struct OwnClaims {
 }
 
 impl OwnClaims {
-    /// Loads the kinds of claim that `reach` uses. `about` is the record in the request's path. With `case_id`, claims on other
+    /// Loads the kinds of claim that `reach` uses. `about` is the record in the request's path. With `case`, claims on other
     /// cases may be missing.
     pub async fn load(
         conn: &mut Conn,
@@ -45,10 +46,10 @@ impl OwnClaims {
         person: &str,
         reach: Reach,
         about: Option<AnyId>,
-        case_id: Option<CaseId>,
+        case: Option<OneCase>,
         today: NaiveDate,
     ) -> Result<Self, StoreError> {
-        let (posts, seats) = (reach.own, reach.sittings);
+        let (posts, seats) = (reach.own && case.is_none_or(|it| it.may_hold_post), reach.sittings);
         if !posts && !seats {
             return Ok(Self::default());
         }
@@ -56,6 +57,7 @@ impl OwnClaims {
             Some(id) => sitting_of_record(conn, council, id).await?,
             None => None,
         };
+        let case_id = case.map(|it| it.id);
         let filter = PersonClaimsFilter { person, posts, seats, sitting_id, case_id };
         let mut claims = Box::pin(claims_of_person(conn, council, filter, today)).await?;
         let there = claims.iter().filter(|it| sitting_id.is_some() && it.sitting_id == sitting_id);

@@ -35,7 +35,7 @@ use self::grounds::{Grounds, OwnClaims};
 use self::readers::{AcceptedAccess, AccessList, Withheld, withheld, withheld_by};
 use self::record::Loan;
 use self::sealed::Sealed;
-use self::store::{case_ids_within, excluded_case_ids, remaining_cases};
+use self::store::{case_ids_of_scope, case_ids_within, excluded_case_ids, remaining_cases};
 use self::store_chairs::{BusinessOf, chairs};
 use self::store_claims::{PersonClaimsFilter, claims_of_person};
 use self::store_readers::{access_list_of, guards_for_person, has_left};
@@ -79,15 +79,23 @@ pub struct Limits {
 pub struct Preloaded {
     list: Option<AccessList>,
     /// The only case for which the limits will be used.
-    case_id: Option<CaseId>,
+    case: Option<OneCase>,
     grounds: Option<Arc<Grounds>>,
+}
+
+/// A case that is not a merged duplicate, for a request that is about nothing else.
+#[derive(Debug, Clone, Copy)]
+pub struct OneCase {
+    pub id: CaseId,
+    /// False if the case does not name the caller among its people, and the caller covers for no one.
+    pub may_hold_post: bool,
 }
 
 impl Preloaded {
     /// For a request that has loaded the caller's list for one case. The resulting limits must not be used for other cases.
     #[must_use]
-    pub fn for_case(case_id: CaseId, list: AccessList) -> Self {
-        Self { list: Some(list), case_id: Some(case_id), grounds: None }
+    pub fn for_case(case: OneCase, list: AccessList) -> Self {
+        Self { list: Some(list), case: Some(case), grounds: None }
     }
 }
 
@@ -120,7 +128,7 @@ impl Limits {
         preloaded: Preloaded,
     ) -> LocalBoxFuture<'a, Result<Self, ServiceError>> {
         Box::pin(async move {
-            let Preloaded { list, case_id, grounds } = preloaded;
+            let Preloaded { list, case, grounds } = preloaded;
             let chairing = match &grounds {
                 Some(grounds) if right != Right::PolicyRead => grounds.chairing.clone(),
                 _ => chairing(services, council, principal, right).await?,
@@ -152,10 +160,8 @@ impl Limits {
                     Some(grounds) => grounds,
                     None => Arc::new(Grounds {
                         guards: guards_for_person(conn, council, person, &list, now).await?,
-                        claims: OwnClaims::load(
-                            conn, council, person, narrow, about, case_id, today,
-                        )
-                        .await?,
+                        claims: OwnClaims::load(conn, council, person, narrow, about, case, today)
+                            .await?,
                         chairing: own.chairing.clone(),
                         list,
                     }),
@@ -189,8 +195,8 @@ impl Limits {
                 };
                 Box::pin(limits.stand_down(conn, council, principal, right)).await?;
                 let scope = limits.scope(principal, limits.reach(principal, right), right);
-                if !scope.all {
-                    limits.narrow(conn, council, scope).await?;
+                if !scope.all && case.is_none() {
+                    limits.narrow(conn, council, &scope).await?;
                 }
                 Ok(limits)
             };
@@ -294,12 +300,11 @@ impl Limits {
         &mut self,
         conn: &mut Conn,
         council: &CouncilCode,
-        mut scope: CaseScope,
+        scope: &CaseScope,
     ) -> Result<(), StoreError> {
         let links = remaining_cases(conn, council).await?;
-        let ids: Vec<CaseId> = scope.hidden.drain(..).chain(links.values().copied()).collect();
-        if !ids.is_empty() {
-            let covered = case_ids_within(conn, council, &scope, &ids).await?;
+        if !(scope.hidden.is_empty() && links.is_empty()) {
+            let covered = case_ids_of_scope(conn, council, scope).await?;
             self.omitted.retain(|id| covered.contains(id) && !links.contains_key(id));
             self.hidden
                 .extend(links.iter().filter(|(_, it)| !covered.contains(it)).map(|(id, _)| id));

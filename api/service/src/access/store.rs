@@ -1,6 +1,6 @@
 //! The queries that decide which cases a person may see.
 
-use std::collections::HashMap;
+use std::collections::{HashMap, HashSet};
 
 use chrono::{DateTime, Utc};
 use diesel::prelude::*;
@@ -93,10 +93,25 @@ pub fn case_ids_within<'a>(
                 .filter(cases::id.eq_any(ids))
                 .select(cases::id)
                 .into_boxed::<Db>();
-            within_scope!(query, scope);
+            within_scope!(query, council, scope);
             query
         })
     })
+}
+
+/// The cases of a scope that does not cover the whole council, hidden or not. They are usually far fewer than the council's hidden cases.
+pub(super) async fn case_ids_of_scope(
+    conn: &mut Conn,
+    council: &CouncilCode,
+    scope: &CaseScope,
+) -> Result<HashSet<CaseId>, StoreError> {
+    let of_council = || cases::table.filter(cases::council.eq(council.as_str())).select(cases::id);
+    // Each part reads only an index.
+    let ids = of_council()
+        .filter(cases::social_worker.eq(&scope.worker))
+        .union_all(of_council().filter(cases::team.eq_any(&scope.teams)));
+    let ids: Vec<CaseId> = on!(conn, load(ids))?;
+    Ok(ids.into_iter().chain(scope.cases.iter().copied()).collect())
 }
 
 /// The teams that have an open case other than the hidden ones.

@@ -16,7 +16,9 @@ use permanence_core::panel::BookingStatus;
 use permanence_store::ids::{AnyId, BookingId, CaseId, SittingId};
 use permanence_store::of_cases::{CASES, distinct};
 use permanence_store::schema::{attendance, bookings, cases, decisions, panel_members, sittings};
-use permanence_store::{Conn, Document, Moment, Row as _, StoreError, load, load_together};
+use permanence_store::{
+    Conn, Document, Filters as _, Moment, Row as _, StoreError, load, load_together,
+};
 
 use super::chairs::{Business, CHAIRING_LASTS, ChairPosts, Chairs};
 use super::claims::SEAT_LASTS;
@@ -66,7 +68,7 @@ pub fn chairs<'a>(
     Box::pin(async move {
         let today = local_day(now);
         let code = council.as_str();
-        let recent = now - TimeDelta::days(44);
+
         load_together! { conn;
             terms: TermRow = panel_members::table
                 .filter(panel_members::council.eq(code))
@@ -77,10 +79,6 @@ pub fn chairs<'a>(
             held: SittingRow = sittings::table
                 .filter(sittings::council.eq(code))
                 .select((sittings::id, sittings::panel, sql::<Nullable<Text>>("sittings.details ->> 'chair'"), sittings::held_on));
-            recorded: (CaseId, Moment, Document) = decisions::table
-                .filter(decisions::council.eq(code))
-                .filter(decisions::created_at.ge(Moment::new(recent)))
-                .select((decisions::case_id, decisions::created_at, decisions::details));
             moved: MovedRow = adjourned_and_moved!(code, bookings::status.ne(BookingStatus::Withdrawn.as_str()));
         }
         let end_of = |(.., on): &SittingRow| on.checked_add_days(CHAIRING_LASTS);
@@ -142,7 +140,7 @@ pub fn chairs<'a>(
             }
         }
         // The chair who recorded a decision keeps access to the case, so that they can correct it.
-        for (case_id, at, Document(details)) in recorded {
+        for (case_id, at, Document(details)) in recent_decisions(conn, code, wanted, now).await? {
             let by =
                 |member: &str| details.get("recordedBy")?.get(member)?.as_str().map(str::to_owned);
             let to = local_day(at.utc()).checked_add_days(SEAT_LASTS);
@@ -161,6 +159,32 @@ pub fn chairs<'a>(
         all.cases.retain(|it| !all.stood_down.iter().any(|one| one.is_of(&it.person, it.of.0)));
         Ok(all)
     })
+}
+
+/// The case, time and details of each decision that was recorded lately.
+async fn recent_decisions(
+    conn: &mut Conn,
+    council: &str,
+    wanted: BusinessOf<'_>,
+    now: DateTime<Utc>,
+) -> Result<Vec<(CaseId, Moment, Document)>, StoreError> {
+    let parts = match wanted {
+        BusinessOf::Person(_) => vec![None],
+        BusinessOf::Cases(ids) => ids.chunks(CASES).map(Some).collect(),
+    };
+    let mut all = Vec::new();
+    for only in parts {
+        let recent = decisions::table
+            .filter(decisions::council.eq(council))
+            .filter(decisions::created_at.ge(Moment::new(now - TimeDelta::days(44))))
+            .select((decisions::case_id, decisions::created_at, decisions::details));
+        let rows: Vec<(CaseId, Moment, Document)> = load!(
+            conn,
+            recent.into_boxed::<Db>().filter_some(only, |ids| decisions::case_id.eq_any(ids))
+        )?;
+        all.extend(rows);
+    }
+    Ok(all)
 }
 
 /// The people who chaired a sitting: those whom its attendance list has in a post that can chair, unless their term had ended. If

@@ -136,10 +136,11 @@ pub(super) async fn claims_of_person(
             .filter(people_key.is_not_null().and(people_key.like(&key)))
             .select(named.field(cases::id))
     };
-    let concerned = people::reference
-        .eq(person)
-        .or(people::covered_by.eq(person))
-        .or(people::earlier_covers.is_not_null());
+    // Each side has the council, so that SQLite can use an index for it.
+    let of_council = people::council.eq(council.as_str());
+    let covering = people::covered_by.eq(person).or(people::earlier_covers.is_not_null());
+    let concerned = (of_council.and(people::reference.eq(person)))
+        .or(of_council.and(people::covered_until.ge(today)).and(covering));
     let mut rows = match case_id {
         Some(case_id) => rows!(conn, council;
             cases::id.eq(case_id).and(cases::people_key.like(&key)),

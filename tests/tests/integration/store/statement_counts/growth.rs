@@ -87,7 +87,7 @@ async fn costs(code: &str, day: &str, size: u64) -> Vec<Cost> {
 async fn assert_costs(code: &str, day: &str, expected: &[Cost]) {
     let (small, large) = tokio::join!(costs(code, day, 1), costs(code, day, 10));
     assert_eq!(small, large, "a request costs more in the large council");
-    let without_rules = [("case", 1, 1, 0), ("own case", 3, 2, 0), ("list", 2, 51, 0)];
+    let without_rules = [("case", 1, 1, 0), ("own case", 1, 1, 0), ("list", 2, 51, 0)];
     assert_eq!(small, [&without_rules, expected].concat());
 }
 
