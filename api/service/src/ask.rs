@@ -12,7 +12,7 @@ use permanence_host::plugins::{Council, EditionQuestion, EvaluateError};
 use permanence_store::{Conn, StoreError};
 
 use crate::calendar::Calendar;
-use crate::fact_sheet::{not_accepted, read_accepted};
+use crate::fact_sheet::{not_accepted, with_accepted};
 use crate::judged_by::JudgedBy;
 use crate::{Caller, Fault, ServiceError, Services, Work};
 
@@ -230,14 +230,8 @@ impl CouncilContext {
 ///
 /// Facts outside the dictionary are left out: no rule can read them, and the plugin would reject the question.
 fn named_as_council_does(policy: &Policy, facts: Facts) -> (Facts, BTreeSet<FactName>) {
-    let (mut typed, others) = facts.renamed(policy.dictionary());
-    let (converted, rejected) = read_accepted(others, policy.dictionary());
-    for (name, value) in converted.iter() {
-        if typed.is_absent(name.as_str()) {
-            typed.insert(name.clone(), value.clone());
-        }
-    }
-    (typed, rejected)
+    let (typed, others) = facts.renamed(policy.dictionary());
+    with_accepted(typed, others, policy.dictionary())
 }
 
 impl From<EvaluateError> for ServiceError {

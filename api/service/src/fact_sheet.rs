@@ -101,8 +101,23 @@ pub fn code_list(codes: &[Code]) -> FactValue {
     FactValue::List(codes.iter().cloned().map(FactValue::Code).collect())
 }
 
-/// Reads the facts of records that a dictionary defines. Also returns those whose value it does not accept.
-pub fn read_accepted(
+/// Completes typed facts with the `others`, which have to be read from their JSON. Also returns the names of those whose value
+/// the dictionary does not accept.
+pub fn with_accepted(
+    mut typed: Facts,
+    others: Map<String, Value>,
+    dictionary: &Dictionary,
+) -> (Facts, BTreeSet<FactName>) {
+    let (converted, rejected) = read_accepted(others, dictionary);
+    for (name, value) in converted.iter() {
+        if typed.is_absent(name.as_str()) {
+            typed.insert(name.clone(), value.clone());
+        }
+    }
+    (typed, rejected)
+}
+
+fn read_accepted(
     mut members: Map<String, Value>,
     dictionary: &Dictionary,
 ) -> (Facts, BTreeSet<FactName>) {

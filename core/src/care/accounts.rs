@@ -19,12 +19,11 @@ mod reviews;
 use std::collections::BTreeMap;
 
 use chrono::NaiveDate;
+use compact_str::CompactString;
 use serde::{Deserialize, Serialize};
-use serde_json::{Map, Value, json};
 
-use super::CareFacts;
-use crate::code::camel;
-use crate::contract::record::day;
+pub use self::last_days::last_days;
+use super::{CareFacts, CareValue};
 
 /// A source of facts about a child. If all else is equal, the first one takes precedence.
 #[derive(Debug, Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -80,21 +79,27 @@ impl FactSource {
 /// One fact as given by one source.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct SourcedValue {
-    /// The value, as in a policy question; null means "known to be none".
-    pub value: Value,
+    /// The value.
+    pub value: CareValue,
     /// The day as of which the source gives it.
     pub known_on: NaiveDate,
     /// Whether the true date may be earlier.
     pub may_be_earlier: bool,
 }
 
-/// The facts that one source gives, by name in snake case.
+/// The name of a fact in snake case. A council's dictionary need not have it.
+pub type FactKey = CompactString;
+
+/// The value that is used for each fact.
+pub type SettledFacts = BTreeMap<FactKey, ChosenFact>;
+
+/// The facts that one source gives.
 #[derive(Debug, Clone, PartialEq, Eq)]
 pub struct Account {
     /// The source.
     pub by: FactSource,
     /// Its facts.
-    pub facts: BTreeMap<String, SourcedValue>,
+    pub facts: BTreeMap<FactKey, SourcedValue>,
 }
 
 /// A fact with the value that is used.
@@ -141,13 +146,13 @@ impl Account {
             let source = shown_by.and_then(|fact| fact.source.as_ref());
             let by_hand = source.is_some_and(|source| source.file.is_none());
             let sourced = SourcedValue {
-                value: fact.value.to_json(),
+                value: fact.value.clone(),
                 known_on,
                 may_be_earlier: fact.may_be_earlier,
             };
             let [imported, recorded] = &mut accounts;
             let account = if by_hand { recorded } else { imported };
-            account.facts.insert(name.to_owned(), sourced);
+            account.facts.insert(FactKey::const_new(name), sourced);
         }
         let is_told = |account: &Self| !account.facts.is_empty();
         accounts.into_iter().filter(is_told).collect()
@@ -156,8 +161,8 @@ impl Account {
     /// Notes that the source has every review from its first one up to this day, because it would have listed a later review.
     pub fn knows_reviews_to(&mut self, day: NaiveDate) {
         if let Some(list) = self.facts.get(reviews::LIST) {
-            let sourced = SourcedValue { value: json!(day), ..list.clone() };
-            self.facts.insert(reviews::TO.to_owned(), sourced);
+            let sourced = SourcedValue { value: day.into(), ..list.clone() };
+            self.facts.insert(reviews::TO.into(), sourced);
         }
     }
 
@@ -170,7 +175,7 @@ impl Account {
             "special_guardianship_order_on",
             "child_arrangements_order_on",
         ];
-        let date = |account: &Self, name: &str| day(&account.facts.get(name)?.value);
+        let date = |account: &Self, name: &str| account.facts.get(name)?.value.day();
         let left = accounts.iter().filter(|it| {
             it.facts.get("looked_after").is_some_and(|sourced| sourced.value == false)
         });
@@ -187,90 +192,78 @@ impl Account {
 
 /// The value to use for each fact that any source gives.
 #[must_use]
-pub fn settle(accounts: &[Account]) -> BTreeMap<String, ChosenFact> {
-    let mut all: Vec<(&str, FactSource, &SourcedValue)> = Vec::new();
+pub fn settle(accounts: &[Account]) -> SettledFacts {
+    let mut all: Vec<(&FactKey, FactSource, &SourcedValue)> = Vec::new();
     for account in accounts {
-        all.extend(
-            account.facts.iter().map(|(name, sourced)| (name.as_str(), account.by, sourced)),
-        );
+        all.extend(account.facts.iter().map(|(name, sourced)| (name, account.by, sourced)));
     }
-    all.retain(|(name, ..)| {
-        !GROUPS.iter().any(|it| it.contains(name)) && !reviews::NAMES.contains(name)
-    });
     all.sort_by_key(|(name, ..)| *name);
     let mut chosen = Vec::with_capacity(all.len());
     for same in all.chunk_by(|one, other| one.0 == other.0) {
         match *same {
+            [(name, ..), ..] if is_merged(name) => {}
             [(name, by, sourced)] => {
-                chosen.push((name, ChosenFact { by, sourced: sourced.clone() }))
+                chosen.push((name.clone(), ChosenFact { by, sourced: sourced.clone() }));
             }
-            [(name, ..), ..] => chosen.extend(choose(accounts, &[name])),
+            [(name, ..), ..] => {
+                chosen.extend(choose(accounts, &[name]).into_iter().map(|it| (name.clone(), it.1)));
+            }
             [] => {}
         }
     }
-    chosen.extend(GROUPS.iter().flat_map(|group| choose(accounts, group)));
-    let mut settled: BTreeMap<String, ChosenFact> =
-        chosen.into_iter().map(|(name, it)| (name.to_owned(), it)).collect();
+    let mut settled = SettledFacts::from_iter(chosen);
+    for (name, fact) in GROUPS.iter().flat_map(|group| choose(accounts, group)) {
+        settled.insert(FactKey::const_new(name), fact);
+    }
     reviews::add(&mut settled, accounts);
     outdated::correct(&mut settled);
     last_days::add(&mut settled, accounts);
     settled
 }
 
-/// The values to use, as members of a policy question: names in camel case, with `factsKnownTo`, and `lowerBounds` if
-/// there are any.
-#[must_use]
-pub fn members(settled: &BTreeMap<String, ChosenFact>) -> Map<String, Value> {
-    let values = settled.iter();
-    let mut members: Map<String, Value> =
-        values.map(|(name, fact)| (camel(name), fact.sourced.value.clone())).collect();
-    let open = settled.iter().filter(|(_, fact)| fact.sourced.may_be_earlier);
-    let bounds: Vec<&String> = open.map(|(name, _)| name).collect();
-    if !bounds.is_empty() {
-        members.insert("lowerBounds".to_owned(), json!(bounds));
-    }
-    members.insert("factsKnownTo".to_owned(), last_days::by_fact(settled));
-    members
+/// Whether a fact is chosen together with others: it is in a group, or about the reviews.
+fn is_merged(name: &str) -> bool {
+    GROUPS.iter().any(|group| group.contains(&name)) || reviews::NAMES.contains(&name)
 }
 
 /// The accounts that give any of these facts, in order of precedence.
 fn ranked<'a>(accounts: &'a [Account], names: &[&str]) -> Vec<&'a Account> {
     let mut telling: Vec<(NaiveDate, &Account)> =
         accounts.iter().filter_map(|account| Some((account.latest(names)?, account))).collect();
-    telling.sort_by_key(|(day, account)| {
-        (
-            account.by != FactSource::Api,
-            std::cmp::Reverse(*day),
-            !account.shows_return(accounts),
-            account.by,
-        )
+    let rank = |(day, account): &(NaiveDate, &Account)| {
+        (account.by != FactSource::Api, std::cmp::Reverse(*day))
+    };
+    let on_one_day = |account: &Account| (!account.shows_return(accounts), account.by);
+    telling.sort_by(|one, other| {
+        rank(one).cmp(&rank(other)).then_with(|| on_one_day(one.1).cmp(&on_one_day(other.1)))
     });
     telling.into_iter().map(|(_, account)| account).collect()
 }
 
 /// Chooses the values for a group of facts that must come from one source.
-fn choose<'n>(accounts: &[Account], names: &[&'n str]) -> BTreeMap<&'n str, ChosenFact> {
-    let mut group: BTreeMap<&str, ChosenFact> = BTreeMap::new();
+fn choose<'n>(accounts: &[Account], names: &[&'n str]) -> Vec<(&'n str, ChosenFact)> {
+    let mut group: Vec<(&str, ChosenFact)> = Vec::new();
     for account in ranked(accounts, names) {
         let given = |name: &&'n str| Some((*name, account.facts.get(*name)?));
-        let sourced: Vec<(&str, &SourcedValue)> = names.iter().filter_map(given).collect();
-        let agrees = sourced.iter().all(|(name, other)| {
-            let counts = group.get(name);
-            counts.is_none_or(|counts| agree(&counts.sourced, other))
-        });
-        if !agrees {
+        let agrees = |(name, counts): &(&str, ChosenFact)| {
+            account.facts.get(*name).is_none_or(|other| agree(&counts.sourced, other))
+        };
+        if !group.iter().all(agrees) {
             continue;
         }
-        for (name, other) in sourced {
-            match group.get_mut(name) {
-                Some(counts) if counts.sourced.value == other.value => {
+        for (name, other) in names.iter().filter_map(given) {
+            let chosen = || ChosenFact { by: account.by, sourced: other.clone() };
+            match group.iter_mut().find(|(own, _)| *own == name) {
+                Some((_, counts)) if counts.sourced.value == other.value => {
                     counts.sourced.may_be_earlier &= other.may_be_earlier;
                 }
-                Some(counts)
-                    if !(counts.sourced.may_be_earlier && precedes(other, &counts.sourced)) => {}
-                _ => {
-                    drop(group.insert(name, ChosenFact { by: account.by, sourced: other.clone() }))
+                Some((_, counts))
+                    if counts.sourced.may_be_earlier && precedes(other, &counts.sourced) =>
+                {
+                    *counts = chosen();
                 }
+                Some(_) => {}
+                None => group.push((name, chosen())),
             }
         }
     }
@@ -282,12 +275,12 @@ fn agree(counts: &SourcedValue, other: &SourcedValue) -> bool {
     counts.value == other.value
         || (counts.may_be_earlier && precedes(other, counts))
         || (other.may_be_earlier
-            && day(&counts.value).is_some_and(|it| Some(it) < day(&other.value)))
+            && counts.value.day().is_some_and(|it| Some(it) < other.value.day()))
 }
 
 /// Whether `other` gives an earlier date than the chosen value, and its data reaches as far as the chosen date.
 fn precedes(other: &SourcedValue, counts: &SourcedValue) -> bool {
-    match (day(&other.value), day(&counts.value)) {
+    match (other.value.day(), counts.value.day()) {
         (Some(earlier), Some(later)) => earlier < later && later <= other.known_on,
         _ => false,
     }

@@ -20,7 +20,9 @@ use chrono::NaiveDate;
 
 use super::Timeline;
 use crate::scope::Scope;
-pub use values::{CareFact, CareFacts, CareValue, ReviewOn};
+pub use values::{CareFact, CareFacts};
+
+use super::{CareValue, ReviewOn};
 
 use super::CareHistory;
 use super::codes::{LegalStatus, PlacementGroup, Provider};
@@ -62,7 +64,7 @@ fn in_care(facts: &mut CareFacts, standing: &CareOnDay<'_>) {
         facts.start("became_looked_after_on", start);
     }
     if let Some((start, status)) = standing.legal_status() {
-        facts.set("legal_status", CareValue::Code(status.fact()), Some(&start.shown_by.source));
+        facts.set("legal_status", CareValue::code(status.fact()), Some(&start.shown_by.source));
         if status == LegalStatus::PlacementOrder {
             facts.start("placement_order_on", start);
             facts.none("placement_order_revoked_on");
@@ -88,7 +90,7 @@ fn placement(facts: &mut CareFacts, standing: &CareOnDay<'_>) {
     };
     let group = placement.group();
     let Some(kind) = group.fact() else { return };
-    facts.set("placement_type", CareValue::Code(kind), Some(&latest.source));
+    facts.set("placement_type", CareValue::code(kind), Some(&latest.source));
     facts.start("placement_started_on", start);
     match group {
         PlacementGroup::Adoptive => facts.start("placed_for_adoption_on", start),
@@ -106,13 +108,13 @@ fn placement(facts: &mut CareFacts, standing: &CareOnDay<'_>) {
 #[must_use]
 pub fn provider_type(group: PlacementGroup, provider: Option<Provider>) -> Option<CareValue> {
     match (group, provider) {
-        (PlacementGroup::ConnectedPerson, _) => Some(CareValue::Code("connected_person")),
-        (PlacementGroup::Foster, Some(Provider::Own)) => Some(CareValue::Code("in_house")),
+        (PlacementGroup::ConnectedPerson, _) => Some(CareValue::code("connected_person")),
+        (PlacementGroup::Foster, Some(Provider::Own)) => Some(CareValue::code("in_house")),
         (PlacementGroup::Foster, Some(Provider::Private | Provider::Voluntary)) => {
-            Some(CareValue::Code("ifa"))
+            Some(CareValue::code("ifa"))
         }
         (PlacementGroup::Foster, Some(Provider::OtherCouncil | Provider::OtherPublic)) => {
-            Some(CareValue::Code("other_council"))
+            Some(CareValue::code("other_council"))
         }
         // The provider of the foster carers is unknown or impossible.
         (PlacementGroup::Foster, _) => None,
@@ -148,7 +150,7 @@ fn adoption_decision(facts: &mut CareFacts, standing: &CareOnDay<'_>) {
         Some(decision) if decision.reversed_on.is_none_or(|on| on > as_of) => {
             facts.set("shobpa_decision", CareValue::Answer(true), Some(&decision.source));
             facts.set_day("shobpa_decision_on", decision.decided_on, Some(&decision.source));
-            let option = CareValue::Code(PermanenceOption::ADOPTION.code());
+            let option = CareValue::code(PermanenceOption::ADOPTION.code());
             facts.set("option", option, Some(&decision.source));
             let care = standing.care();
             if care.is_some_and(|care| care.may_be_earlier || care.on <= decision.decided_on) {

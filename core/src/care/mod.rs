@@ -17,25 +17,29 @@ mod placements;
 mod spells;
 mod state;
 mod timeline;
+mod value;
 
 use chrono::NaiveDate;
 use serde::{Deserialize, Serialize};
 
-pub use accounts::{Account, ChosenFact, FactSource, GROUPS, SourcedValue, members, settle};
+pub use accounts::{
+    Account, ChosenFact, FactKey, FactSource, GROUPS, SettledFacts, SourcedValue, last_days, settle,
+};
 pub use codes::{
     CodedValue, EndReason, EpisodeStart, Leaver, LegalStatus, Placement, PlacementGroup, Provider,
     UnknownCareCode,
 };
 pub use coverage::{Coverage, Delivery, Run};
-pub use facts::{CareFact, CareFacts, CareValue, ReviewOn, facts, provider_type};
+pub use facts::{CareFact, CareFacts, facts, provider_type};
 pub use measures::{FromAdmission, Gap, Stability, Timeliness};
 pub use placements::{Placements, Stay};
-pub use state::{CareState, Doubt, Evidence, Involvement, SourceState};
+pub use state::{CareState, Doubt, Evidence, Involvement, SourceState, is_long_after};
 pub(crate) use timeline::is_adoption_option;
 pub use timeline::{
     About, EarlierSpan, End, Home, Plan, PlanEntry, PlanSource, SpanChange, Status, TimeInCare,
     Timeline, is_same_plan,
 };
+pub use value::{CareValue, ReviewOn};
 
 /// The age at which a child stops being looked after.
 pub const ADULT_AGE: u32 = 18;

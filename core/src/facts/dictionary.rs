@@ -300,6 +300,12 @@ impl Dictionary {
         self.facts.get(name).map(|known| &known.fact)
     }
 
+    /// The fact of a name in snake case, older names included.
+    pub fn by_name(&self, name: &str) -> Option<(&FactName, &FactDefinition)> {
+        let own = self.facts.get_key_value(name).map(|(name, known)| (name, &known.fact));
+        own.or_else(|| self.by_wire_name(&crate::code::camel(name)))
+    }
+
     /// The fact of a name in camel case, older names included.
     pub fn by_wire_name(&self, wire: &str) -> Option<(&FactName, &FactDefinition)> {
         self.with_forms(wire).map(|(name, fact, _)| (name, fact))

@@ -23,6 +23,7 @@ pub use dictionary::{Dictionary, FactDefinition, FactType};
 pub use older::OlderForms;
 
 use self::by_name::ByName;
+pub(crate) use self::read::day::date as exact_date;
 use crate::calendar::london;
 use crate::code::{Code, FactName};
 

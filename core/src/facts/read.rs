@@ -1,6 +1,6 @@
 //! Reads facts from JSON with the dictionary; every error is reported with its pointer.
 
-mod day;
+pub(super) mod day;
 mod older;
 pub(super) mod period;
 mod place;

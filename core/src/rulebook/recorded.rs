@@ -17,7 +17,7 @@ pub(super) use check::check;
 pub use hearings::Hearings;
 
 use super::Policy;
-use crate::care::{About, SourcedValue, Timeline};
+use crate::care::{About, CareValue, FactKey, SourcedValue, Timeline};
 use crate::code::{Code, FactName};
 use crate::contract::fact;
 use crate::contract::hearings::{HearingFact, is_agreement, is_hearing};
@@ -195,14 +195,14 @@ impl Policy {
 /// The facts that a rulebook derives from the records of a child's current spans, by name in snake case.
 ///
 /// `known` returns what other sources say about a fact. The absence of records gives a value only if they say nothing.
-pub fn current_facts<'a>(
+pub fn current_facts<'a, 'k>(
     records: impl Iterator<Item = &'a Record> + Clone,
     dictionary: &Dictionary,
     timeline: &Timeline,
     as_of: NaiveDate,
-    known: impl Fn(&FactName) -> Option<Value>,
-) -> BTreeMap<String, SourcedValue> {
-    let mut facts: BTreeMap<String, SourcedValue> = BTreeMap::new();
+    known: impl Fn(&FactName) -> Option<&'k CareValue>,
+) -> BTreeMap<FactKey, SourcedValue> {
+    let mut facts: BTreeMap<FactKey, SourcedValue> = BTreeMap::new();
     let records: Vec<&Record> = records.collect();
     let hearings = Hearings::new(&records, dictionary, timeline, as_of);
     for (first, entries) in dictionary.recorded_by_fact() {
@@ -215,21 +215,25 @@ pub fn current_facts<'a>(
             let of_plan = || timeline.plan().map(|it| it.started_on);
             let start = first.since.as_ref().and_then(|since| match known(since) {
                 None if *since == fact::OPTION_CHOSEN_ON => of_plan(),
-                known => day(&known?),
+                known => known?.day(),
             });
-            let sourced = |value| SourcedValue { value, known_on: as_of, may_be_earlier: false };
+            let sourced = |value: Value| SourcedValue {
+                value: (&value).into(),
+                known_on: as_of,
+                may_be_earlier: false,
+            };
             facts.extend(
                 hearings
                     .value(hearing_fact, entries, start)
-                    .map(|it| (name.to_string(), sourced(it))),
+                    .map(|it| (name.as_str().into(), sourced(it))),
             );
             continue;
         }
         let mut all: Vec<(NaiveDate, Value, (Scope, NaiveDate, About<'_>))> = Vec::new();
         for entry in entries.filter(|entry| records.iter().any(|it| it.kind == entry.from)) {
             let since = entry.since.as_ref().and_then(|start| {
-                let derived = facts.get(start.as_str()).map(|sourced| sourced.value.clone());
-                day(&derived.or_else(|| known(start))?)
+                let derived = facts.get(start.as_str()).map(|sourced| &sourced.value);
+                derived.or_else(|| known(start))?.day()
             });
             all.extend(records.iter().filter_map(|record| {
                 let (date, value) = entry.read(record, dictionary, as_of)?;
@@ -268,7 +272,10 @@ pub fn current_facts<'a>(
             None => first.without_records().filter(|_| known(name).is_none()).map(|it| (as_of, it)),
         };
         if let Some((known_on, value)) = sourced {
-            facts.insert(name.to_string(), SourcedValue { value, known_on, may_be_earlier: false });
+            facts.insert(
+                name.as_str().into(),
+                SourcedValue { value: (&value).into(), known_on, may_be_earlier: false },
+            );
         }
     }
     facts

@@ -8,7 +8,7 @@ use permanence_cases::facts::child::{Child, child_load};
 use permanence_cases::facts::record::CaseFact;
 use permanence_cases::facts::sheet::Sheet;
 use permanence_core::FactName;
-use permanence_core::care::{Account, ChosenFact};
+use permanence_core::care::{Account, ChosenFact, FactKey};
 use permanence_panel::due_work::{DueWorkFor, Extent, catch_up};
 use permanence_service::access::sealed::Seal;
 use permanence_service::codes::edition;
@@ -94,7 +94,7 @@ pub(crate) fn of_sheet(sheet: &Sheet<'_>, seal: &Seal) -> Vec<KnownFact> {
     let said: BTreeMap<&str, &CaseFact> =
         child.said.iter().map(|fact| (fact.name.as_str(), fact)).collect();
     let names: BTreeSet<&str> =
-        settled.keys().map(String::as_str).chain(said.keys().copied()).collect();
+        settled.keys().map(FactKey::as_str).chain(said.keys().copied()).collect();
     let facts = names.into_iter().filter_map(|name| {
         let said = said.get(name);
         if let Some(fact) = said.filter(|fact| applying.contains(fact)) {
@@ -129,7 +129,7 @@ fn of_source(
 ) -> Option<KnownFact> {
     Some(KnownFact {
         name: FactName::new(name).ok()?,
-        value: fact.sourced.value.clone(),
+        value: fact.sourced.value.to_json(),
         dated_on: None,
         source: fact.by.as_str().to_owned(),
         known_on: Some(fact.sourced.known_on),
@@ -147,7 +147,7 @@ fn others(name: &str, counts: Option<&ChosenFact>, accounts: &[Account]) -> Vec<
         let is_other = counts.is_none_or(|counts| counts.by != account.by);
         is_other.then(|| OtherValue {
             source: account.by.as_str(),
-            value: told.value.clone(),
+            value: told.value.to_json(),
             known_on: told.known_on,
         })
     };

@@ -10,11 +10,10 @@ use std::iter::successors;
 use chrono::{DateTime, NaiveDate, Utc};
 use itertools::Itertools as _;
 use permanence_core::care::{
-    Account, CareFacts, CareHistory, CollectionYear, Coverage, EarlierSpan, FactSource, GROUPS,
-    SourceState, SourcedValue, Timeline, facts as care_facts,
+    Account, CareFacts, CareHistory, CollectionYear, Coverage, EarlierSpan, FactKey, FactSource,
+    GROUPS, SourceState, SourcedValue, Timeline, facts as care_facts,
 };
 use permanence_core::contract::fact;
-use permanence_core::contract::record::day;
 use permanence_core::scope::{Scope, Scoped};
 use permanence_core::vocabulary::Vocabulary;
 use permanence_returns::SourceFact;
@@ -22,7 +21,7 @@ use permanence_returns::format::Table;
 use permanence_service::ServiceError;
 use permanence_store::StoreError;
 use permanence_store::ids::CareEventId;
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use super::corrected;
 use super::stated::PanelOrFormRecord;
@@ -291,17 +290,17 @@ impl Child {
                 list.facts.iter().filter(|fact| !fact.is_history() && !is_outdated(fact, timeline));
             for fact in holds.filter(|fact| fact.holds_from.is_none_or(|day| day <= as_of)) {
                 let sourced = SourcedValue {
-                    value: fact.value.clone(),
+                    value: (&fact.value).into(),
                     known_on: fact.known_on.unwrap_or(list.known_on),
                     may_be_earlier: fact.may_be_earlier,
                 };
-                facts.insert(fact.name.to_string(), sourced);
+                facts.insert(FactKey::new(&fact.name), sourced);
             }
         }
         // Imports and users decide on the date of birth of the case.
         if let Some(born) = self.case.date_of_birth {
             facts.retain(|name, sourced| {
-                name != fact::DATE_OF_BIRTH || sourced.value == json!(born)
+                name != fact::DATE_OF_BIRTH || sourced.value.day() == Some(born)
             });
         }
         (!facts.is_empty()).then_some(Account { by, facts })
@@ -323,7 +322,7 @@ impl Child {
 fn drop_outdated_api_facts(accounts: &mut [Account], started_on: NaiveDate, ended_on: NaiveDate) {
     let imported = accounts.iter().filter(|it| it.by.is_import());
     let mut starts =
-        imported.filter_map(|it| day(&it.facts.get(fact::BECAME_LOOKED_AFTER_ON)?.value));
+        imported.filter_map(|it| it.facts.get(fact::BECAME_LOOKED_AFTER_ON)?.value.day());
     if starts.any(|on| on >= ended_on && on > started_on) {
         let shared = Vocabulary::shared();
         for own in accounts.iter_mut().filter(|it| it.by == FactSource::Api) {
@@ -341,7 +340,7 @@ fn is_outdated(listed: &SourceFact, timeline: &Timeline) -> bool {
         Some(Scope::Child) => false,
         Some(scope @ Scope::AdoptivePlacement) => !timeline.counts(scope, on),
         // Facts on the state of care and the placement are kept: the latest source decides them.
-        _ if [care, placement].concat().contains(&listed.name.as_ref()) => false,
+        _ if care.iter().chain(placement).any(|it| *it == listed.name) => false,
         _ => timeline.is_before_latest_care(on),
     })
 }

@@ -6,11 +6,10 @@ use chrono::{Months, NaiveDate};
 use itertools::Itertools as _;
 use permanence_core::Facts;
 use permanence_core::care::{
-    CareState, CollectionYear, Doubt, Evidence, FactSource, Involvement, Timeline,
+    CareState, CareValue, CollectionYear, Doubt, Evidence, FactSource, Involvement, Timeline,
 };
 use permanence_core::contract::fact;
 use permanence_core::contract::record::day;
-use serde_json::Value;
 
 use super::child::Child;
 use super::complete::Source;
@@ -59,7 +58,7 @@ impl Sheet<'_> {
         evidence.reopened_on = details.reopened.map(|it| it.on);
         let stated = self.user_facts_in_force().find(|it| it.name == fact::LOOKED_AFTER);
         evidence.stated = stated.and_then(|it| Some((it.value.as_bool()?, entered_on(it))));
-        evidence.stated_start = self.value(fact::BECAME_LOOKED_AFTER_ON).and_then(day);
+        evidence.stated_start = self.day(fact::BECAME_LOOKED_AFTER_ON);
         evidence.in_facts = Some(Involvement::of(facts, self.as_of));
         if let Some((confirmation, left_on)) = confirmed_end(case, details)
             && self.is_covered_by(confirmation)
@@ -97,14 +96,14 @@ impl Sheet<'_> {
     /// a placement ends the duty to plan, so a mistyped placement code must be reported.
     fn lacks_decision_for_adoption(&self) -> bool {
         let is = |name: &str, codes: &[&str]| {
-            self.value(name).and_then(Value::as_str).is_some_and(|it| codes.contains(&it))
+            self.value(name).and_then(CareValue::as_str).is_some_and(|it| codes.contains(&it))
         };
         let days = [fact::SHOBPA_DECISION_ON, fact::MATCHED_ON, "adoption_consent_on"];
         is(fact::PLACEMENT_TYPE, &["adoptive_placement"])
-            && self.value("legal_status").is_some_and(Value::is_string)
+            && self.value("legal_status").and_then(CareValue::as_str).is_some()
             && !is("legal_status", &["placement_order", "freeing_order"])
             && !is(fact::OPTION, &["adoption", "early_permanence", "fostering_for_adoption"])
-            && days.iter().all(|name| self.value(name).and_then(day).is_none())
+            && days.iter().all(|name| self.day(name).is_none())
     }
 }
 

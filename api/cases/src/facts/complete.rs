@@ -7,12 +7,9 @@
 //! become the source only when the council declares that it has ended. A return or a list may be a one-off import, so
 //! there staff become the source by entering a later episode or review.
 
-use std::collections::BTreeMap;
-
 use chrono::{DateTime, NaiveDate, Utc};
-use permanence_core::care::{Account, ChosenFact, FactSource};
+use permanence_core::care::{Account, ChosenFact, FactSource, SettledFacts};
 use permanence_core::contract::fact;
-use permanence_core::contract::record::day;
 use permanence_service::fact_sheet::local_day;
 
 use super::accounts::Sources;
@@ -87,7 +84,7 @@ impl Child {
     pub(super) fn completeness(
         &self,
         sources: &Sources,
-        settled: &BTreeMap<String, ChosenFact>,
+        settled: &SettledFacts,
         as_of: NaiveDate,
     ) -> Completeness {
         let listed = settled.get(fact::HAS_PERMANENCE_PLAN);
@@ -102,8 +99,8 @@ impl Child {
         else {
             return Completeness::of_staff(None, true);
         };
-        let to = day(&import.sourced.value);
-        let reviews_to = settled.get(REVIEWS_KNOWN_TO).and_then(|it| day(&it.sourced.value));
+        let to = import.sourced.value.day();
+        let reviews_to = settled.get(REVIEWS_KNOWN_TO).and_then(|it| it.sourced.value.day());
         let extracted = self.events_from(FactSource::Ssd).filter(|it| it.kind == EPISODE);
         let ssd_to = extracted.filter_map(CareEvent::known_on).max();
         // A list of Annex A that is a little newer has not replaced the extracts.
@@ -162,7 +159,7 @@ impl Child {
         let declared = |kind: &str| imported.is_complete(kind).then_some(sync);
         let other_reviews = || {
             let imports = accounts.iter().filter(|it| it.by.is_import());
-            let to = imports.filter_map(|it| day(&it.facts.get(REVIEWS_KNOWN_TO)?.value)).max();
+            let to = imports.filter_map(|it| it.facts.get(REVIEWS_KNOWN_TO)?.value.day()).max();
             let mut reviews = entered.clone().filter(|it| it.kind == REVIEW);
             let is_entered = reviews.any(|it| it.started_on > to);
             if is_entered { Some(CurrentSource::STAFF) } else { to.map(CurrentSource::files) }

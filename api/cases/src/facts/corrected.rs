@@ -1,11 +1,8 @@
 //! Keeps a mistake that a user corrected in one source from returning through another. The sources are extracts of the
 //! same case system, so they usually share its mistakes.
 
-use chrono::NaiveDate;
-use permanence_core::care::{Account, FactSource, GROUPS};
-use permanence_core::code::camel;
+use permanence_core::care::{Account, CareValue, FactSource, GROUPS};
 use permanence_core::contract::fact;
-use serde_json::Value;
 
 /// Removes a corrected mistake from the accounts of the other imports. `wrong` is the account of the corrected source
 /// as it was before the correction.
@@ -25,26 +22,27 @@ pub(super) fn overrule(accounts: &mut [Account], wrong: &Account) {
         for name in groups.flatten().collect::<Vec<_>>() {
             other.facts.remove(*name);
         }
-        if let Some(Value::Array(held)) = other.facts.get_mut(fact::REVIEWS).map(|it| &mut it.value)
+        if let Some(CareValue::List(held)) =
+            other.facts.get_mut(fact::REVIEWS).map(|it| &mut it.value)
         {
             held.retain(|review| !has_review(wrong, review) || has_review(&right, review));
         }
     }
 }
 
-fn value<'a>(account: &'a Account, name: &str) -> Option<&'a Value> {
+fn value<'a>(account: &'a Account, name: &str) -> Option<&'a CareValue> {
     account.facts.get(name).map(|sourced| &sourced.value)
 }
 
 /// Whether one of these facts has a date that the corrected source could not know yet.
 fn has_news(other: &Account, corrected: &Account, names: &[&str]) -> bool {
     let known_to = corrected.facts.values().map(|sourced| sourced.known_on).max();
-    let day = |name: &&str| value(other, name)?.as_str()?.parse::<NaiveDate>().ok();
+    let day = |name: &&str| value(other, name)?.day();
     names.iter().any(|name| day(name) > known_to)
 }
 
-fn has_review(account: &Account, review: &Value) -> bool {
-    let day = camel(fact::REVIEW_ON);
-    let held = value(account, fact::REVIEWS).and_then(Value::as_array);
-    held.into_iter().flatten().any(|it| it.get(&day) == review.get(&day))
+fn has_review(account: &Account, review: &CareValue) -> bool {
+    let day = |review: &CareValue| review.review().map(|it| it.on);
+    let held = value(account, fact::REVIEWS).and_then(CareValue::as_list);
+    held.into_iter().flatten().any(|it| day(it) == day(review))
 }

@@ -2,7 +2,6 @@
 //! length, or show a breach of years.
 
 use chrono::{Months, NaiveDate, TimeDelta};
-use permanence_core::contract::record::day;
 use permanence_core::statute::proceedings::is_of_earlier;
 use permanence_core::weekly::long_date;
 use permanence_service::Fault;
@@ -30,7 +29,7 @@ impl Sheet<'_> {
         if let Some(message) = too_far(to, entered_on) {
             return Some(Fault::new("/value", "in_the_future", message));
         }
-        let on = |name| self.value(name).and_then(day);
+        let on = |name| self.day(name);
         let began = on("proceedings_issued_on").or_else(|| on("interim_care_order_on"));
         began.filter(|it| to < *it && !is_of_earlier(EXTENDED_TO, to, &self.timeline)).map(|began| {
             let message = format!(

@@ -2,10 +2,8 @@
 //! list reports both.
 
 use chrono::NaiveDate;
-use permanence_core::care::{ADULT_AGE, Involvement};
+use permanence_core::care::{ADULT_AGE, CareValue, Involvement};
 use permanence_core::contract::fact;
-use permanence_core::contract::record::day;
-use serde_json::Value;
 
 use super::complete::Source;
 use super::sheet::Sheet;
@@ -19,7 +17,7 @@ impl Sheet<'_> {
     /// Which of the child's legal status and placement are unknown, although a duty of the law depends on it.
     pub fn gaps_in_episode(&self, involvement: Involvement) -> Vec<&'static str> {
         let age = self.child.case.date_of_birth.and_then(|born| self.as_of.years_since(born));
-        let lacks = |name: &str| self.value(name).is_none_or(Value::is_null);
+        let lacks = |name: &str| self.value(name).is_none_or(CareValue::is_none);
         match involvement {
             Involvement::InCare if age < Some(ADULT_AGE) => self.gaps_in_care(),
             Involvement::ShortBreaks
@@ -39,7 +37,7 @@ impl Sheet<'_> {
             // Another source may supply the value, but only from data that is not older than the episode.
             let known_on = self.settled.get(name).map(|it| it.sourced.known_on);
             let is_earlier = !is_in_episode && known_on < present.map(|it| it.started_on);
-            self.value(name).is_none_or(Value::is_null)
+            self.value(name).is_none_or(CareValue::is_none)
                 || (is_earlier && self.user_facts_in_force().all(|it| it.name != name))
         };
         let all = [
@@ -60,14 +58,14 @@ impl Sheet<'_> {
             let given = self.accounts.iter().filter_map(|account| account.facts.get(name));
             given.map(|sourced| sourced.known_on).max()
         };
-        let has_day = |name: &str| self.value(name).and_then(day).is_some();
+        let has_day = |name: &str| self.day(name).is_some();
         let care = [fact::LOOKED_AFTER, LEGAL_STATUS, fact::PLACEMENT_TYPE].map(newest);
         let reviews = newest(fact::REVIEWS)
             .and_then(|on| Some(on).max(complete.reviews.and_then(|it| it.to)));
         let plan =
             complete.plans.filter(|_| !has_day(fact::PERMANENCE_PLAN_ON)).and_then(|it| it.to);
         let awaits_match = has_day(fact::SHOBPA_DECISION_ON)
-            && self.value(fact::MATCHED_ON).is_some_and(Value::is_null);
+            && self.value(fact::MATCHED_ON).is_some_and(CareValue::is_none);
         let matched = newest(fact::MATCHED_ON).filter(|_| awaits_match);
         care.into_iter().chain([reviews, plan, matched]).flatten().min()
     }

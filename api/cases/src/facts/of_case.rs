@@ -1,11 +1,12 @@
 //! The facts that the case itself states: who holds it, its last transfer between services, and that it is a carer's.
 
 use chrono::NaiveDate;
-use permanence_core::code::camel;
+use permanence_core::care::CareValue;
 use permanence_core::contract::fact;
 use permanence_service::fact_sheet::local_day;
-use serde_json::{Map, Value, json};
+use serde_json::json;
 
+use super::question::QuestionValues;
 use super::sheet::Sheet;
 use crate::merged::entered_at;
 use crate::record::Case;
@@ -23,20 +24,20 @@ pub(crate) fn note_transfer(case: &mut Case, before: &Case, today: NaiveDate) {
     }
 }
 
-/// The facts from the case's own fields, by name in camel case. Facts that the council's dictionary does not define
-/// are left out.
-pub(super) fn facts(sheet: &Sheet<'_>) -> Map<String, Value> {
+/// Adds the facts from the case's own fields. Facts that the council's dictionary does not define are left out.
+pub(super) fn add_facts(sheet: &Sheet<'_>, values: &mut QuestionValues<'_>) {
     let (case, dictionary) = (&sheet.child.case, sheet.dictionary);
     let is_carer = dictionary.get(fact::CARER_CASE_OPENED_ON).is_some() && sheet.is_carer();
-    let opened_on = || json!(local_day(entered_at(case)).min(sheet.as_of));
-    let transfer = |member: &str| case.details.get(TRANSFER)?.get(member).cloned();
+    let opened_on = || local_day(entered_at(case)).min(sheet.as_of).into();
+    let transfer = |member: &str| case.details.get(TRANSFER)?.get(member).map(CareValue::from);
     let all = [
-        (fact::SERVICE, case.service.clone().map(Value::from)),
-        (fact::HAS_SOCIAL_WORKER, Some(Value::Bool(case.social_worker.is_some()))),
+        (fact::SERVICE, case.service.as_ref().map(|it| CareValue::Text(it.into()))),
+        (fact::HAS_SOCIAL_WORKER, Some(case.social_worker.is_some().into())),
         (fact::TRANSFERRED_FROM, transfer("from")),
         (fact::TRANSFERRED_ON, transfer("on")),
         (fact::CARER_CASE_OPENED_ON, is_carer.then(opened_on)),
     ];
-    let defined = all.into_iter().filter(|(name, _)| dictionary.get(name).is_some());
-    defined.filter_map(|(name, value)| Some((camel(name), value?))).collect()
+    for (name, value) in all.into_iter().filter(|(name, _)| dictionary.get(name).is_some()) {
+        values.add(name, value);
+    }
 }

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 use chrono::NaiveDate;
 use itertools::Itertools as _;
 use permanence_core::Code;
-use permanence_core::care::{Account, FactSource, GROUPS, SourcedValue};
+use permanence_core::care::{Account, CareValue, FactSource, GROUPS, SourcedValue};
 use permanence_core::code::camel;
 use permanence_core::contract::fact;
 use permanence_core::contract::record::{RecordKind, day};
@@ -29,11 +29,11 @@ const MATCH_APPROVED_ON: &str = "match_approved_on";
 
 pub(super) fn events(sheet: &Sheet<'_>) -> Account {
     let mut facts = AccountBuilder::new(sheet, FactSource::Api);
-    let began = sheet.value(fact::BECAME_LOOKED_AFTER_ON).and_then(day);
+    let began = sheet.day(fact::BECAME_LOOKED_AFTER_ON);
     let mut meetings = sheet.events(CareEventKind::PlanningMeeting);
     meetings.retain(|(on, _)| Some(*on) >= began);
     for (on, _) in meetings.iter().rev() {
-        facts.set(fact::FIRST_PLANNING_MEETING_ON, json!(on), *on);
+        facts.set(fact::FIRST_PLANNING_MEETING_ON, *on, *on);
         facts.last(fact::LAST_PLANNING_MEETING_ON, *on);
         facts.last(fact::PLANNING_MEETING_ON, *on);
     }
@@ -42,11 +42,11 @@ pub(super) fn events(sheet: &Sheet<'_>) -> Account {
         let done = event.ended_on.unwrap_or(on);
         fact::assessed_on(kind).iter().for_each(|name| facts.last(name, done));
         if let Some(outcome) = event.details.get(fact::OUTCOME).filter(|it| !it.is_null()) {
-            facts.set(&fact::outcome_of(kind), outcome.clone(), done);
+            facts.set(&fact::outcome_of(kind), outcome, done);
         }
     }
     if let Some(on) = matched_on(sheet) {
-        facts.set(fact::MATCHED_ON, json!(on), on);
+        facts.set(fact::MATCHED_ON, on, on);
     }
     facts.account
 }
@@ -87,7 +87,7 @@ pub(super) fn forms(sheet: &Sheet<'_>) -> Account {
             let holds = day(value).is_some() || (!of_history && form.date <= sheet.as_of);
             let (scope, on) = form.scope_and_day_of(name, value, sheet.dictionary, sheet.as_of);
             if holds && !fact::OF_THE_OCCASION.contains(&name) && sheet.timeline.counts(scope, on) {
-                facts.insert(name, value.clone(), form.date);
+                facts.insert(name, value, form.date);
             }
         }
     }
@@ -119,10 +119,10 @@ pub(super) fn panel(sheet: &Sheet<'_>) -> Account {
     if let Some(on) = sheet.of_hearings(|it| it.matched_on(MATCH))
         && !sheet.dictionary.recorded().iter().any(is_own)
     {
-        facts.insert(MATCH_APPROVED_ON, json!(on), on);
+        facts.insert(MATCH_APPROVED_ON, on, on);
     }
     if let Some(on) = sheet.of_hearings(|it| it.refused_on(MATCH)) {
-        facts.insert(fact::MATCH_REFUSED_ON, json!(on), on);
+        facts.insert(fact::MATCH_REFUSED_ON, on, on);
     }
     facts.list(fact::PANEL_HEARINGS, heard);
     facts.list(fact::PANEL_DECISIONS, sheet.decisions());
@@ -131,10 +131,10 @@ pub(super) fn panel(sheet: &Sheet<'_>) -> Account {
     if let Some(next) =
         booked.filter_map(RulebookRecord::held_on).filter(|on| *on >= sheet.as_of).min()
     {
-        facts.insert(fact::PANEL_DATE, json!(next), sheet.as_of);
+        facts.insert(fact::PANEL_DATE, next, sheet.as_of);
     }
     if sheet.is_carer() {
-        facts.insert(fact::LOOKED_AFTER, json!(false), sheet.as_of);
+        facts.insert(fact::LOOKED_AFTER, false, sheet.as_of);
     }
     facts.account
 }
@@ -194,13 +194,16 @@ impl<'a> AccountBuilder<'a> {
         Self { sheet, account: Account { by, facts: BTreeMap::new() } }
     }
 
-    fn insert(&mut self, name: &str, value: Value, known_on: NaiveDate) {
-        let sourced =
-            SourcedValue { value, known_on: known_on.min(self.sheet.as_of), may_be_earlier: false };
-        self.account.facts.insert(name.to_owned(), sourced);
+    fn insert(&mut self, name: &str, value: impl Into<CareValue>, known_on: NaiveDate) {
+        let sourced = SourcedValue {
+            value: value.into(),
+            known_on: known_on.min(self.sheet.as_of),
+            may_be_earlier: false,
+        };
+        self.account.facts.insert(name.into(), sourced);
     }
 
-    fn set(&mut self, name: &str, value: Value, on: NaiveDate) {
+    fn set(&mut self, name: &str, value: impl Into<CareValue>, on: NaiveDate) {
         if self.sheet.counts(name, on) {
             self.insert(name, value, on);
         }
@@ -209,7 +212,7 @@ impl<'a> AccountBuilder<'a> {
     /// Sets a date unless a later one is set.
     fn last(&mut self, name: &str, on: NaiveDate) {
         if self.account.facts.get(name).is_none_or(|fact| fact.known_on <= on) {
-            self.set(name, json!(on), on);
+            self.set(name, on, on);
         }
     }
 
@@ -217,7 +220,7 @@ impl<'a> AccountBuilder<'a> {
         entries.retain(|(on, _)| self.sheet.counts(name, *on));
         entries.sort_by_key(|(on, _)| *on);
         if let Some(last) = entries.last().map(|(on, _)| *on) {
-            self.insert(name, entries.into_iter().map(|(_, entry)| entry).collect(), last);
+            self.insert(name, entries.iter().map(|(_, entry)| entry).collect::<CareValue>(), last);
         }
     }
 }

@@ -5,14 +5,13 @@ use std::collections::BTreeMap;
 
 use chrono::NaiveDate;
 use permanence_core::care::{
-    Account, CareHistory, EndReason, FactSource, LegalStatus, PlacementGroup, Placements,
-    SourcedValue, SpanChange, Stay,
+    Account, CareHistory, CareValue, EndReason, FactSource, LegalStatus, PlacementGroup,
+    Placements, SourcedValue, SpanChange, Stay,
 };
-use permanence_core::code::camel;
 use permanence_core::contract::fact;
-use permanence_core::contract::record::{RecordKind, THIS_BOOKING, day};
+use permanence_core::contract::record::{RecordKind, THIS_BOOKING};
 use permanence_core::option::PermanenceOption;
-use serde_json::{Map, Value, json};
+use serde_json::{Value, json};
 
 use super::sheet::Sheet;
 use crate::care_history::kinds::CareEventKind;
@@ -46,12 +45,16 @@ impl Sheet<'_> {
             .last()
             .filter(|(on, _)| Some(*on) >= began && self.counts(fact::PERMANENCE_ACHIEVED, *on));
         derived.permanence(last.map(|(_, event)| *event));
-        let days: Vec<NaiveDate> = meetings.iter().map(|(on, _)| *on).collect();
-        match days.is_empty() {
-            true => derived.set_default(fact::PLANNING_MEETINGS, json!([]), FactSource::Api),
+        let days: CareValue = meetings.iter().map(|(on, _)| *on).collect();
+        match meetings.is_empty() {
+            true => derived.set_default(
+                fact::PLANNING_MEETINGS,
+                CareValue::List(Vec::new()),
+                FactSource::Api,
+            ),
             false => derived.set(
                 fact::PLANNING_MEETINGS,
-                json!(days),
+                days,
                 FactOrigin { by: FactSource::Api, known_on: self.as_of },
             ),
         }
@@ -65,26 +68,31 @@ impl Sheet<'_> {
 }
 
 impl<'a> OnDemandFacts<'a> {
-    fn set(&mut self, name: &str, value: Value, FactOrigin { by, known_on }: FactOrigin) {
+    fn set(
+        &mut self,
+        name: &str,
+        value: impl Into<CareValue>,
+        FactOrigin { by, known_on }: FactOrigin,
+    ) {
         if self.sheet.dictionary.wants(name) {
-            let sourced = SourcedValue { value, known_on, may_be_earlier: false };
-            self.accounts.push(Account { by, facts: BTreeMap::from([(name.to_owned(), sourced)]) });
+            let sourced = SourcedValue { value: value.into(), known_on, may_be_earlier: false };
+            self.accounts.push(Account { by, facts: BTreeMap::from([(name.into(), sourced)]) });
         }
     }
 
     /// Sets the default for a child without a record. Any source overrides it.
-    fn set_default(&mut self, name: &str, value: Value, by: FactSource) {
+    fn set_default(&mut self, name: &str, value: CareValue, by: FactSource) {
         if !self.sheet.settled.contains_key(name) {
             self.set(name, value, FactOrigin { by, known_on: self.sheet.as_of });
         }
     }
 
-    fn value(&self, name: &str) -> Option<&'a Value> {
+    fn value(&self, name: &str) -> Option<&'a CareValue> {
         self.sheet.value(name)
     }
 
     fn day(&self, name: &str) -> Option<NaiveDate> {
-        day(self.value(name)?).filter(|day| *day <= self.sheet.as_of)
+        self.sheet.day(name).filter(|day| *day <= self.sheet.as_of)
     }
 
     fn exact_day(&self, name: &str) -> Option<NaiveDate> {
@@ -105,28 +113,32 @@ impl<'a> OnDemandFacts<'a> {
     fn placements(&mut self, history: &CareHistory) {
         let Some(placements) = self.present_placements(history) else { return };
         let source = self.source(fact::PLACEMENT_STARTED_ON);
-        let moves = placements.moves().map(|on| self.move_on(on)).collect();
+        let moves: CareValue = placements.moves().map(|on| self.move_on(on)).collect();
         self.set(fact::PLACEMENT_MOVES, moves, source);
-        self.set(fact::PLACEMENTS, placements.stays.iter().map(entry).collect(), source);
+        self.set(
+            fact::PLACEMENTS,
+            placements.stays.iter().map(entry).collect::<CareValue>(),
+            source,
+        );
         if let Some(from) = placements.known_from {
-            self.set(fact::PLACEMENT_MOVES_KNOWN_FROM, json!(from), source);
-            self.set(fact::PLACEMENTS_KNOWN_FROM, json!(from), source);
+            self.set(fact::PLACEMENT_MOVES_KNOWN_FROM, from, source);
+            self.set(fact::PLACEMENTS_KNOWN_FROM, from, source);
         }
     }
 
-    fn move_on(&self, on: NaiveDate) -> Value {
-        let moved_on = camel(fact::MOVED_ON);
-        if !self.sheet.dictionary.wants(fact::FOLLOWS_BREAKDOWN) {
-            return json!({ moved_on: on });
+    fn move_on(&self, on: NaiveDate) -> CareValue {
+        let mut members = vec![(fact::MOVED_ON, on.into())];
+        if self.sheet.dictionary.wants(fact::FOLLOWS_BREAKDOWN) {
+            let mut homes = self.sheet.timeline.in_care().into_iter().flat_map(|it| &it.placements);
+            let follows_breakdown = homes.any(|it| it.started_on == on && it.follows_breakdown);
+            members.push((fact::FOLLOWS_BREAKDOWN, follows_breakdown.into()));
         }
-        let mut homes = self.sheet.timeline.in_care().into_iter().flat_map(|it| &it.placements);
-        let follows_breakdown = homes.any(|it| it.started_on == on && it.follows_breakdown);
-        json!({ moved_on: on, camel(fact::FOLLOWS_BREAKDOWN): follows_breakdown })
+        CareValue::Record(members)
     }
 
     fn present_placements(&self, history: &CareHistory) -> Option<Placements> {
         let days = [fact::BECAME_LOOKED_AFTER_ON, fact::PLACEMENT_STARTED_ON];
-        let is_in_care = self.value(fact::LOOKED_AFTER).and_then(Value::as_bool);
+        let is_in_care = self.value(fact::LOOKED_AFTER).and_then(CareValue::answer);
         if !is_in_care.unwrap_or_else(|| days.iter().any(|name| self.day(name).is_some())) {
             return Some(Placements::default());
         }
@@ -155,39 +167,34 @@ impl<'a> OnDemandFacts<'a> {
         let since = self.day(fact::BECAME_LOOKED_AFTER_ON);
         let is_ordered = |order: &&str| self.day(order) > since;
         let latest = self.sheet.timeline.times_in_care().last();
-        let is_home = self.value(fact::LOOKED_AFTER) == Some(&Value::Bool(false))
+        let is_home = self.value(fact::LOOKED_AFTER).is_some_and(|it| *it == false)
             && latest.is_some_and(|time| time.end == Some(EndReason::HomePlanned));
         let outcome = last_meeting.and_then(|event| event.details.get(fact::OUTCOME));
         if outcome.is_some_and(|outcome| outcome == name) {
-            self.set(
-                name,
-                json!(true),
-                FactOrigin { by: FactSource::Api, known_on: self.sheet.as_of },
-            );
+            self.set(name, true, FactOrigin { by: FactSource::Api, known_on: self.sheet.as_of });
         } else if is_home || PermanenceOption::order_facts().iter().any(is_ordered) {
-            self.set(name, json!(true), self.source(fact::LOOKED_AFTER));
-        } else if self.value(fact::MATCHED) == Some(&Value::Bool(true)) {
-            self.set(name, json!(true), self.source(fact::MATCHED));
+            self.set(name, true, self.source(fact::LOOKED_AFTER));
+        } else if self.value(fact::MATCHED).is_some_and(|it| *it == true) {
+            self.set(name, true, self.source(fact::MATCHED));
         } else if !self.sheet.settled.contains_key(name) {
-            self.set(name, json!(false), self.source(fact::LOOKED_AFTER));
+            self.set(name, false, self.source(fact::LOOKED_AFTER));
         }
     }
 
     /// Sets the date of the first review. It stays unknown unless the reviews are on record from the first day in
     /// care.
     fn first_review(&mut self) {
-        let Some(reviews) = self.value(fact::REVIEWS).and_then(Value::as_array) else { return };
-        let member = |name: &str| reviews.first()?.get(camel(name));
-        let is_first = member(fact::REVIEW_NUMBER).is_some_and(|number| *number == 1);
+        let Some(reviews) = self.value(fact::REVIEWS).and_then(CareValue::as_list) else { return };
+        let first = reviews.first().and_then(CareValue::review);
         let is_whole = self.day(fact::REVIEWS_KNOWN_FROM).is_none();
         let is_unset = !self.sheet.settled.contains_key(fact::FIRST_STATUTORY_REVIEW_ON);
         let source = self.source(fact::REVIEWS);
-        match member(fact::REVIEW_ON) {
-            Some(on) if is_first || is_whole => {
-                self.set(fact::FIRST_STATUTORY_REVIEW_ON, on.clone(), source);
+        match first {
+            Some(first) if first.number == Some(1) || is_whole => {
+                self.set(fact::FIRST_STATUTORY_REVIEW_ON, first.on, source);
             }
             None if is_whole && reviews.is_empty() && is_unset => {
-                self.set(fact::FIRST_STATUTORY_REVIEW_ON, Value::Null, source);
+                self.set(fact::FIRST_STATUTORY_REVIEW_ON, CareValue::None, source);
             }
             _ => {}
         }
@@ -216,8 +223,8 @@ impl<'a> OnDemandFacts<'a> {
         let of_order = order.and_then(|(_, order)| Some((self.exact_day(order)?, false)));
         if let Some((on, may_be_earlier)) = of_order.or(of_episodes) {
             let FactOrigin { by, known_on } = self.source(fact::LEGAL_STATUS);
-            let sourced = SourcedValue { value: json!(on), known_on, may_be_earlier };
-            self.accounts.push(Account { by, facts: BTreeMap::from([(name.to_owned(), sourced)]) });
+            let sourced = SourcedValue { value: on.into(), known_on, may_be_earlier };
+            self.accounts.push(Account { by, facts: BTreeMap::from([(name.into(), sourced)]) });
         }
     }
 
@@ -226,7 +233,7 @@ impl<'a> OnDemandFacts<'a> {
             let lost_on = self.sheet.of_hearings(|it| it.match_ended_on());
             self.set(
                 fact::MATCH_ENDED_ON,
-                json!(lost_on),
+                lost_on,
                 FactOrigin { by: FactSource::Api, known_on: self.sheet.as_of },
             );
         }
@@ -236,14 +243,15 @@ impl<'a> OnDemandFacts<'a> {
             let recoded_on = self.sheet.child.imported().recoded_long_term_on;
             let on =
                 recoded_on.filter(|day| *day <= self.sheet.as_of).map_or(on, |day| day.max(on));
-            self.set(fact::LONG_TERM_SINCE, json!(on), self.source(fact::PLACEMENT_STARTED_ON));
+            self.set(fact::LONG_TERM_SINCE, on, self.source(fact::PLACEMENT_STARTED_ON));
         }
     }
 
     fn span_changes(&mut self) {
         let entry = |it: &SpanChange| json!({ "span": it.of, "previousStartedOn": it.previous_started_on, "preparedFrom": it.prepared_from });
         if self.sheet.dictionary.wants(fact::SPAN_CHANGES) {
-            let changes = self.sheet.timeline.last_changes().map(entry).collect();
+            let changes: CareValue =
+                self.sheet.timeline.last_changes().map(|it| CareValue::from(&entry(it))).collect();
             self.set(
                 fact::SPAN_CHANGES,
                 changes,
@@ -254,7 +262,7 @@ impl<'a> OnDemandFacts<'a> {
 
     fn panel(&mut self) {
         let (dictionary, as_of) = (self.sheet.dictionary, self.sheet.as_of);
-        self.set_default(fact::PANEL_DECISIONS, json!([]), FactSource::Panel);
+        self.set_default(fact::PANEL_DECISIONS, CareValue::List(Vec::new()), FactSource::Panel);
         let recommended =
             (self.sheet.child.records_of(RecordKind::Recommendation).map(|it| &it.record))
                 .filter(|it| {
@@ -265,19 +273,18 @@ impl<'a> OnDemandFacts<'a> {
         match recommended.map(|record| record.date).max() {
             Some(on) => self.set(
                 fact::RECOMMENDED_ON,
-                json!(on),
+                on,
                 FactOrigin { by: FactSource::Panel, known_on: on },
             ),
-            None => self.set_default(fact::RECOMMENDED_ON, Value::Null, FactSource::Panel),
+            None => self.set_default(fact::RECOMMENDED_ON, CareValue::None, FactSource::Panel),
         }
     }
 }
 
-fn entry(stay: &Stay) -> Value {
+fn entry(stay: &Stay) -> CareValue {
     let kind = stay.placement.map(|it| it.group()).and_then(PlacementGroup::fact);
-    let mut entry = Map::new();
-    entry.insert(camel(fact::STARTED_ON), json!(stay.started_on));
-    entry.insert(camel(fact::ENDED_ON), json!(stay.ended_on));
-    entry.extend(kind.map(|kind| (camel(fact::PLACEMENT_TYPE), json!(kind))));
-    Value::Object(entry)
+    let mut members =
+        vec![(fact::STARTED_ON, stay.started_on.into()), (fact::ENDED_ON, stay.ended_on.into())];
+    members.extend(kind.map(|kind| (fact::PLACEMENT_TYPE, CareValue::code(kind))));
+    CareValue::Record(members)
 }

@@ -3,7 +3,10 @@
 use std::collections::BTreeMap;
 
 use chrono::{DateTime, NaiveDate, Utc};
-use permanence_core::care::{Account, ChosenFact, EarlierSpan, FactSource, PlanEntry, PlanSource};
+use permanence_core::care::{
+    Account, CareValue, ChosenFact, EarlierSpan, FactKey, FactSource, PlanEntry, PlanSource,
+    SettledFacts,
+};
 use permanence_core::contract::fact;
 use permanence_core::contract::record::{Record, RecordKind, day};
 use permanence_core::facts::Dictionary;
@@ -137,7 +140,7 @@ fn of_case_fact(said: &CaseFact) -> Option<PlanEntry> {
 impl Sheet<'_> {
     /// The facts about the plan that follow from the timeline and that no import reports itself, each with its source.
     pub(super) fn plan_accounts(&self) -> Vec<Account> {
-        let is_shown = |(name, given): &(String, ChosenFact)| match name.as_str() {
+        let is_shown = |(name, given): &(FactKey, ChosenFact)| match name.as_str() {
             fact::HAS_PERMANENCE_PLAN => false,
             name if fact::OF_TIMELINE.contains(&name) => self.dictionary.wants(name),
             fact::PERMANENCE_PLAN_UPDATED_ON if given.by == FactSource::Ssd => true,
@@ -159,7 +162,7 @@ impl Sheet<'_> {
         let mut facts = self.plan_facts();
         for name in [fact::OPTION, fact::PERMANENCE_PLAN_ON] {
             match facts.remove(name).filter(|_| has_days) {
-                Some(given) => drop(self.settled.insert(name.to_owned(), given)),
+                Some(given) => drop(self.settled.insert(name.into(), given)),
                 None if has_days || self.settled.get(name).is_some_and(|it| !it.by.is_import()) => {
                     self.settled.remove(name);
                 }
@@ -172,12 +175,12 @@ impl Sheet<'_> {
         match facts.remove(name) {
             // The stored row has the latest plan, which may have begun after the day of the question.
             _ if !has_own && has_extract_date && !self.settled.contains_key(name) => {
-                self.conclude_from(FactSource::Ssd, name, json!(true))
+                self.conclude_from(FactSource::Ssd, name, true)
             }
             _ if !has_own => {}
-            None if self.timeline.plan().is_none() => self.conclude(name, json!(false)),
+            None if self.timeline.plan().is_none() => self.conclude(name, false),
             Some(_) if is_shared || !self.settled.contains_key(fact::PERMANENCE_PLAN_ON) => {
-                self.conclude(name, json!(true));
+                self.conclude(name, true);
             }
             Some(_) => self.settled.retain(|own, it| own != name || it.sourced.value == true),
             None => {}
@@ -186,20 +189,20 @@ impl Sheet<'_> {
 
     /// The timeline's facts about the plan. A plan without a single option gives `plan_is_order_for_carers` in place
     /// of an option, as it does in an imported list.
-    fn plan_facts(&self) -> BTreeMap<String, ChosenFact> {
+    fn plan_facts(&self) -> SettledFacts {
         let mut facts = self.timeline.plan_facts();
         let option = facts.get(fact::OPTION).and_then(|it| it.sourced.value.as_str());
         if let Some(reading) =
             option.and_then(|it| without_option(it, self.dictionary.vocabulary()))
             && let Some(mut given) = facts.remove(fact::OPTION)
         {
-            given.sourced.value = json!(reading == PlanReading::OrderForCarers);
-            facts.insert(IS_ORDER_FOR_CARERS.to_owned(), given);
+            given.sourced.value = (reading == PlanReading::OrderForCarers).into();
+            facts.insert(IS_ORDER_FOR_CARERS.into(), given);
         }
         facts
     }
 
-    pub(super) fn is_set_by_user(&self, name: &str, value: &Value) -> bool {
-        self.child.said.iter().any(|it| it.name == name && it.value == *value)
+    pub(super) fn is_set_by_user(&self, name: &str, value: &CareValue) -> bool {
+        self.child.said.iter().any(|it| it.name == name && self.value_of(it) == Some(value))
     }
 }

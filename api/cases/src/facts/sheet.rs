@@ -3,26 +3,23 @@
 //! First the child's timeline is built from the sources. Each record then supplies its values, unless their scope (such as
 //! a placement) has ended. Finally one value is chosen for each fact.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
 use permanence_core::care::{
-    Account, CareHistory, ChosenFact, FactSource, SourceState, SourcedValue, Timeline, members,
-    settle,
+    Account, CareHistory, CareValue, ChosenFact, FactSource, SettledFacts, SourceState,
+    SourcedValue, Timeline, settle,
 };
-use permanence_core::code::camel;
-use permanence_core::contract::fact;
 use permanence_core::contract::record::{Record, RecordKind};
 use permanence_core::facts::Dictionary;
 use permanence_core::rulebook::current_facts;
-use permanence_core::{FactName, Facts, statute};
+use permanence_core::{FactName, Facts};
 use permanence_service::ServiceError;
-use permanence_service::fact_sheet::read_accepted;
-use serde_json::{Map, Value};
+use serde_json::Map;
 
 use super::complete::Completeness;
+use super::of_records;
 use super::record::CaseFact;
-use super::{of_case, of_records};
 use crate::facts::child::Child;
 
 /// All that is known about a child as of a day: the timeline, the facts from each source, and the value chosen for
@@ -34,9 +31,11 @@ pub struct Sheet<'a> {
     /// The facts that each source reports.
     pub accounts: Vec<Account>,
     /// For each fact, the value that was chosen from `accounts`, by name in snake case.
-    pub settled: BTreeMap<String, ChosenFact>,
+    pub settled: SettledFacts,
     /// The facts that staff set on the case and that still apply. They override `settled`.
     pub said: Vec<&'a CaseFact>,
+    /// The value of each fact that staff set on the case, whether it applies or not.
+    said_values: Vec<(&'a CaseFact, CareValue)>,
     pub child: &'a Child,
     pub(super) dictionary: &'a Dictionary,
     pub as_of: NaiveDate,
@@ -125,6 +124,7 @@ impl<'a> Sheet<'a> {
             accounts: sources.accounts,
             settled,
             said: Vec::new(),
+            said_values: child.said.iter().map(|it| (it, CareValue::from(&it.value))).collect(),
             child,
             dictionary,
             as_of,
@@ -153,7 +153,7 @@ impl<'a> Sheet<'a> {
                 .take_while(|_| reads_events)
                 .collect();
             let records = self.child.stored_records().map(|named| &named.record).chain(&events);
-            let known = |name: &FactName| self.value(name.as_str()).cloned();
+            let known = |name: &FactName| self.value(name.as_str());
             let facts = current_facts(records, self.dictionary, &self.timeline, self.as_of, known);
             self.add(vec![Account { by: FactSource::Panel, facts }])?;
         }
@@ -165,7 +165,7 @@ impl<'a> Sheet<'a> {
             || self.facts(),
             earlier,
         )? {
-            self.conclude(name.as_str(), value);
+            self.conclude(name.as_str(), &value);
         }
         Ok(self)
     }
@@ -187,75 +187,52 @@ impl<'a> Sheet<'a> {
     }
 
     /// Whether the dictionary has a fact, and accepts this value. A record stays as it was written if the council's codes change.
-    pub(super) fn accepts(&mut self, name: &str, value: &Value) -> bool {
-        let wire = camel(name);
-        let Some((name, _)) = self.dictionary.by_wire_name(&wire).filter(|(own, _)| *own == name)
-        else {
+    pub(super) fn accepts(&mut self, name: &str, value: &CareValue) -> bool {
+        let Some((name, _)) = self.dictionary.by_name(name).filter(|(own, _)| *own == name) else {
             return false;
         };
-        let is_valid =
-            Facts::read(&Map::from_iter([(wire, value.clone())]), self.dictionary).is_ok();
+        let as_json = || Map::from_iter([(name.camel(), value.to_json())]);
+        let is_valid = self.dictionary.typed(name.as_str(), value).is_some()
+            || Facts::read(&as_json(), self.dictionary).is_ok();
         self.rejected.extend((!is_valid).then(|| name.clone()));
         is_valid
     }
 
     /// Sets a fact that follows from the council's own records, as known on the day of the sheet.
-    pub(super) fn conclude(&mut self, name: &str, value: Value) {
+    pub(super) fn conclude(&mut self, name: &str, value: impl Into<CareValue>) {
         self.conclude_from(FactSource::Api, name, value);
     }
 
     /// Sets a fact that follows from the records of the source `by`, as known on the day of the sheet.
-    pub(super) fn conclude_from(&mut self, by: FactSource, name: &str, value: Value) {
-        let sourced = SourcedValue { value, known_on: self.as_of, may_be_earlier: false };
-        self.settled.insert(name.to_owned(), ChosenFact { by, sourced });
+    pub(super) fn conclude_from(
+        &mut self,
+        by: FactSource,
+        name: &str,
+        value: impl Into<CareValue>,
+    ) {
+        let sourced =
+            SourcedValue { value: value.into(), known_on: self.as_of, may_be_earlier: false };
+        self.settled.insert(name.into(), ChosenFact { by, sourced });
     }
 
     /// The value of a fact: the value that staff set, or else the value from the records.
-    pub fn value(&self, name: &str) -> Option<&Value> {
-        let said =
-            self.user_facts_in_force().find(|fact| fact.name == name).map(|fact| &fact.value);
+    pub fn value(&self, name: &str) -> Option<&CareValue> {
+        let said = self.user_facts_in_force().find(|fact| fact.name == name);
+        let said = said.and_then(|fact| self.value_of(fact));
         said.or_else(|| Some(&self.settled.get(name)?.sourced.value))
+    }
+
+    /// The day of a fact that is one.
+    pub fn day(&self, name: &str) -> Option<NaiveDate> {
+        self.value(name)?.day()
+    }
+
+    /// The value of one of the child's facts that staff set.
+    pub(super) fn value_of(&self, said: &CaseFact) -> Option<&CareValue> {
+        self.said_values.iter().find(|(fact, _)| std::ptr::eq(*fact, said)).map(|(_, value)| value)
     }
 
     pub(super) fn user_facts_in_force(&self) -> impl Iterator<Item = &'a CaseFact> {
         self.said.iter().copied().filter(|fact| fact.dated_on.is_none_or(|day| day <= self.as_of))
-    }
-
-    /// The facts for a question. Later dates are left out, unless the dictionary marks the fact as planned or the law needs them.
-    pub fn facts(&self) -> Facts {
-        self.facts_and_rejected().0
-    }
-
-    /// The result of [`Sheet::facts`], and the names of the facts that are unknown only because the dictionary does
-    /// not accept their value.
-    pub fn facts_and_rejected(&self) -> (Facts, BTreeSet<FactName>) {
-        let mut members = members(&self.settled);
-        self.add_last_days(&mut members);
-        members.extend(of_case::facts(self));
-        for fact in self.user_facts_in_force() {
-            members.insert(fact.name.camel(), fact.value.clone());
-            mark_as_exact(&mut members, &fact.name);
-        }
-        let (mut facts, mut rejected) = read_accepted(members, self.dictionary);
-        rejected.extend(self.rejected.iter().filter(|it| facts.is_absent(it.as_str())).cloned());
-        facts.retain(|name, value| {
-            value.as_date().is_none_or(|day| day <= self.as_of)
-                || self.dictionary.get(name.as_str()).is_some_and(|fact| fact.planned)
-                || statute::needs_later_day(name)
-        });
-        (facts, rejected)
-    }
-}
-
-/// A fact set by name is exact and current, even if the value in the records is not.
-fn mark_as_exact(members: &mut Map<String, Value>, fact: &FactName) {
-    let leave_out = |names: Option<&mut Value>| {
-        if let Some(Value::Array(names)) = names {
-            names.retain(|name| name != fact.as_str());
-        }
-    };
-    leave_out(members.get_mut(&camel(fact::LOWER_BOUNDS)));
-    if let Some(Value::Array(sources)) = members.get_mut(&camel(fact::FACTS_KNOWN_TO)) {
-        sources.iter_mut().for_each(|source| leave_out(source.get_mut(fact::FACTS)));
     }
 }

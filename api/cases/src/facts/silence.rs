@@ -2,14 +2,12 @@
 //! review or plan that it lacks does not exist. The fact is then "none" instead of unknown.
 
 use chrono::{Months, NaiveDate};
-use permanence_core::care::{ChosenFact, FactSource, GROUPS, TimeInCare};
-use permanence_core::code::camel;
+use permanence_core::care::{CareValue, ChosenFact, FactSource, GROUPS, ReviewOn, TimeInCare};
 use permanence_core::contract::fact;
-use permanence_core::contract::record::day;
 use permanence_core::rulebook::ProcessStep;
-use serde_json::{Map, Value, json};
 
 use super::complete::{REVIEWS_KNOWN_TO, Source, is_listed_without_plan};
+use super::question::QuestionValues;
 use super::sheet::Sheet;
 use crate::care_history::kinds::CareEventKind;
 use crate::syncs::is_quiet;
@@ -31,25 +29,24 @@ impl Sheet<'_> {
 
     /// Adds the facts that tell the evaluator up to which day the other facts are known. Facts from files already have
     /// that day.
-    pub(super) fn add_last_days(&self, members: &mut Map<String, Value>) {
+    pub(super) fn add_last_days(&self, values: &mut QuestionValues<'_>) {
         let complete = &self.complete;
         let has_every_plan = (complete.is_kept_here() && complete.delivered_to.is_none())
             || self.settled.get(fact::HAS_PERMANENCE_PLAN).is_some_and(|it| !it.by.is_import());
-        members.insert(camel(fact::PLANS_COMPLETE), json!(has_every_plan));
+        values.set(fact::PLANS_COMPLETE, Some(has_every_plan));
         let undated = self.timeline.plan().filter(|it| it.is_undated());
-        members.extend(undated.map(|it| (camel(fact::UNDATED_PLAN_SEEN_ON), json!(it.started_on))));
+        values.add(fact::UNDATED_PLAN_SEEN_ON, undated.map(|it| it.started_on));
         // The day from which the council's own steps are on record; a setting of the council overrides it. If files
         // have replaced a sync, the day of the sync still applies.
         let first_day = self.child.first_day;
         let steps_from = match complete.episodes.source {
             Source::Staff => complete.delivered_to,
             Source::Files if self.child.synced_on().is_none() => {
-                return members
-                    .extend(first_day.map(|on| (camel(ProcessStep::TRACKED_FROM), json!(on))));
+                return values.add(ProcessStep::TRACKED_FROM, first_day);
             }
             Source::Sync | Source::Files => self.child.first_stored_on(),
         };
-        members.insert(camel(fact::STEPS_UNKNOWN_UNTIL), json!(steps_from));
+        values.set(fact::STEPS_UNKNOWN_UNTIL, Some(steps_from));
         if complete.episodes.source == Source::Files {
             return;
         }
@@ -58,14 +55,8 @@ impl Sheet<'_> {
         let plans_to = complete.plans.filter(|_| has_no_plan).and_then(|it| it.to);
         let days =
             [(complete.episodes.to, GROUPS.concat()), (plans_to, vec![fact::HAS_PERMANENCE_PLAN])];
-        let entry = |(to, names): (Option<NaiveDate>, Vec<&str>)| {
-            Some(json!({ "knownTo": to?, fact::FACTS: names }))
-        };
-        members.insert(camel(fact::FACTS_KNOWN_TO), days.into_iter().filter_map(entry).collect());
-        match self.reviews_known_to() {
-            Some(to) => members.insert(camel(REVIEWS_KNOWN_TO), json!(to)),
-            None => members.shift_remove(&camel(REVIEWS_KNOWN_TO)),
-        };
+        values.known_to = days.into_iter().filter_map(|(to, names)| Some((to?, names))).collect();
+        values.set(REVIEWS_KNOWN_TO, self.reviews_known_to());
     }
 
     /// The day up to which the child's reviews are known. If no source has every review, it is the day of the last
@@ -78,7 +69,7 @@ impl Sheet<'_> {
         match self.complete.reviews {
             Some(reviews) if reviews.source != Source::Files => reviews.to,
             files => (files.and_then(|it| it.to).max(last_on_record()))
-                .or_else(|| day(self.value("short_breaks_reviewed_on")?)),
+                .or_else(|| self.day("short_breaks_reviewed_on")),
         }
     }
 
@@ -115,7 +106,7 @@ impl Sheet<'_> {
                 && episodes.to.is_some_and(|to| is_quiet(on, to))
         };
         if !has_plan && is_due_here && plans.is_some_and(|it| it.source != Source::Files) {
-            self.conclude(fact::HAS_PERMANENCE_PLAN, json!(false));
+            self.conclude(fact::HAS_PERMANENCE_PLAN, false);
         } else if none_listed_on.is_some_and(is_too_early) {
             self.settled.remove(fact::HAS_PERMANENCE_PLAN);
         }
@@ -126,8 +117,8 @@ impl Sheet<'_> {
                 .filter(|it| it.sourced.value == false)
                 .cloned()
         {
-            none.sourced.value = Value::Null;
-            self.settled.entry(fact::OPTION.to_owned()).or_insert(none);
+            none.sourced.value = CareValue::None;
+            self.settled.entry(fact::OPTION.into()).or_insert(none);
         }
     }
 
@@ -136,7 +127,7 @@ impl Sheet<'_> {
             && !self.settled.contains_key(SINGLE_ASSESSMENT)
             && self.child.imported().is_complete(CareEventKind::Assessment.as_str())
         {
-            self.conclude(SINGLE_ASSESSMENT, Value::Null);
+            self.conclude(SINGLE_ASSESSMENT, CareValue::None);
         }
     }
 
@@ -150,12 +141,12 @@ impl Sheet<'_> {
             Some(_) => Vec::new(),
             None if self.settled.contains_key(fact::SHORT_BREAKS_STARTED_ON) => {
                 let held = self.child.own_reviews().filter(|on| *on <= self.as_of);
-                let held = held.map(|on| json!({ camel(fact::REVIEW_ON): on })).collect();
+                let held = held.map(|on| ReviewOn { number: None, on }).collect();
                 vec![(fact::REVIEWS, self.complete.delivered_to.is_none().then_some(held))]
             }
             None => return,
         };
-        self.conclude(REVIEWS_KNOWN_TO, json!(reviews.to.unwrap_or(self.as_of)));
+        self.conclude(REVIEWS_KNOWN_TO, reviews.to.unwrap_or(self.as_of));
         for (name, value) in facts {
             match value {
                 Some(value) => self.conclude(name, value),
@@ -166,31 +157,34 @@ impl Sheet<'_> {
 
     /// The facts about the reviews of a child whose records staff keep on this server. An unknown fact has the value
     /// `None`.
-    fn reviews_of(&self, time: &TimeInCare) -> Vec<(&'static str, Option<Value>)> {
+    fn reviews_of(&self, time: &TimeInCare) -> Vec<(&'static str, Option<CareValue>)> {
         let known_from = match self.complete.delivered_to.filter(|to| *to > time.started_on) {
             None => time.may_be_earlier.then_some(time.started_on),
             Some(to) if !self.complete.has_delivered_reviews => Some(to),
             Some(_) => {
-                self.settled.get(fact::REVIEWS_KNOWN_FROM).and_then(|it| day(&it.sourced.value))
+                self.settled.get(fact::REVIEWS_KNOWN_FROM).and_then(|it| it.sourced.value.day())
             }
         };
-        let entry = |(on, number): (&NaiveDate, u32)| match known_from {
-            None => json!({ camel(fact::REVIEW_ON): on, camel(fact::REVIEW_NUMBER): number }),
-            Some(_) => json!({ camel(fact::REVIEW_ON): on }),
+        let entry = |(on, number): (&NaiveDate, u32)| ReviewOn {
+            number: known_from.is_none().then_some(number),
+            on: *on,
         };
         let is_listed = known_from.is_none() || !time.reviews.is_empty();
         let mut facts = vec![
             (fact::REVIEWS, is_listed.then(|| time.reviews.iter().zip(1..).map(entry).collect())),
-            (fact::REVIEWS_KNOWN_FROM, known_from.map(|from| json!(from))),
+            (fact::REVIEWS_KNOWN_FROM, known_from.map(CareValue::Day)),
         ];
         // Without a first review, a deadline that ends with the second has no day, and is reported as unknown.
         if known_from.is_none() && !time.reviews.is_empty() {
-            facts.push((fact::SECOND_STATUTORY_REVIEW_ON, Some(json!(time.reviews.get(1)))));
+            facts.push((
+                fact::SECOND_STATUTORY_REVIEW_ON,
+                Some(time.reviews.get(1).copied().into()),
+            ));
         }
         // A move that a user enters continues the time in care that a list shows.
         let began = self.settled.get(fact::BECAME_LOOKED_AFTER_ON);
         if !time.may_be_earlier && began.is_some_and(|it| it.sourced.may_be_earlier) {
-            facts.push((fact::BECAME_LOOKED_AFTER_ON, Some(json!(time.started_on))));
+            facts.push((fact::BECAME_LOOKED_AFTER_ON, Some(time.started_on.into())));
         }
         facts
     }

@@ -2,10 +2,11 @@
 //! such as the placement, or when a record replaces it.
 
 use std::borrow::Cow;
-use std::collections::BTreeMap;
 
 use chrono::NaiveDate;
-use permanence_core::care::{ChosenFact, FactSource, GROUPS, SourcedValue};
+use permanence_core::care::{
+    CareValue, ChosenFact, FactSource, GROUPS, SettledFacts, SourcedValue,
+};
 use permanence_core::contract::fact;
 use permanence_core::contract::record::day;
 use permanence_core::option::PermanenceOption;
@@ -13,7 +14,6 @@ use permanence_core::scope::{Scope, Scoped};
 use permanence_core::statute::proceedings;
 use permanence_service::ServiceError;
 use permanence_service::fact_sheet::local_day;
-use serde_json::Value;
 
 use super::extension::EXTENDED_TO;
 use super::record::{CaseFact, FROM_TABLE};
@@ -33,23 +33,23 @@ impl Child {
     /// The facts from the `sources`, plus any admission or move that a user set as a fact and that the sources lack.
     pub(super) fn with_user_state<'a>(
         &self,
-        sources: &'a BTreeMap<String, ChosenFact>,
+        sources: &'a SettledFacts,
         as_of: NaiveDate,
-    ) -> Cow<'a, BTreeMap<String, ChosenFact>> {
+    ) -> Cow<'a, SettledFacts> {
         let mut facts = Cow::Borrowed(sources);
         for said in self.said.iter().filter(|it| it.dated_on.is_none_or(|on| on <= as_of)) {
             let (name, known) = (said.name.as_str(), sources.get(said.name.as_str()));
-            let is_later = day(&said.value) > known.and_then(|it| day(&it.sourced.value));
+            let is_later = day(&said.value) > known.and_then(|it| it.sourced.value.day());
             let is_only =
                 known.is_none() && [fact::LOOKED_AFTER, fact::PLACEMENT_TYPE].contains(&name);
             let is_change = STARTS.contains(&name) || name == fact::RETURNED_FROM_ADOPTERS_ON;
             if is_only || (is_later && is_change) {
                 let sourced = SourcedValue {
-                    value: said.value.clone(),
+                    value: (&said.value).into(),
                     known_on: entered_on(said),
                     may_be_earlier: false,
                 };
-                facts.to_mut().insert(name.to_owned(), ChosenFact { by: FactSource::Api, sourced });
+                facts.to_mut().insert(name.into(), ChosenFact { by: FactSource::Api, sourced });
             }
         }
         facts
@@ -107,15 +107,16 @@ impl Sheet<'_> {
 
     fn is_replaced(&self, said: &CaseFact) -> Result<bool, ServiceError> {
         let name = said.name.as_str();
-        let recorded = self.settled.get(name).filter(|it| it.sourced.value != said.value);
-        let Some(ChosenFact { by, sourced }) = recorded.filter(|it| !it.sourced.value.is_null())
+        let own = self.value_of(said);
+        let recorded = self.settled.get(name).filter(|it| Some(&it.sourced.value) != own);
+        let Some(ChosenFact { by, sourced }) = recorded.filter(|it| !it.sourced.value.is_none())
         else {
             return Ok(false);
         };
         if name == fact::OPTION && !said.value.is_null() {
             return Ok(said.source == FROM_TABLE || entered_on(said) <= self.as_of);
         }
-        if is_not_yet(&sourced.value) || sourced.value.as_array().is_some_and(Vec::is_empty) {
+        if is_not_yet(&sourced.value) || sourced.value.as_list().is_some_and(<[_]>::is_empty) {
             return Ok(false);
         }
         // An imported table of facts shows one day. Its values must not hide what users record, and its "none" must
@@ -123,14 +124,14 @@ impl Sheet<'_> {
         if said.source == FROM_TABLE {
             return Ok(said.value.is_null() || (!by.is_import() && !sourced.may_be_earlier));
         }
-        Ok(is_not_yet(&said.value)
-            && (day(&sourced.value) > Some(entered_on(said))
+        Ok(own.is_some_and(is_not_yet)
+            && (sourced.value.day() > Some(entered_on(said))
                 || !self.was_on_record(said, &sourced.value)?))
     }
 
     /// Whether the records already had `value` when a user set the fact to "none". If so, the user meant to overrule
     /// them.
-    fn was_on_record(&self, said: &CaseFact, value: &Value) -> Result<bool, ServiceError> {
+    fn was_on_record(&self, said: &CaseFact, value: &CareValue) -> Result<bool, ServiceError> {
         let mut then = Child { said: Vec::new(), ..self.child.clone() };
         // A match is added to an event or a row that exists already.
         let is_match = said.name == fact::MATCHED_ON;
@@ -143,6 +144,6 @@ impl Sheet<'_> {
     }
 }
 
-fn is_not_yet(value: &Value) -> bool {
-    matches!(value, Value::Null | Value::Bool(false))
+fn is_not_yet(value: &CareValue) -> bool {
+    matches!(value, CareValue::None | CareValue::Answer(false))
 }

@@ -39,7 +39,9 @@ impl SiblingLinks {
         let events =
             sheet.child.events.iter().filter(|it| it.kind == CareEventKind::Sibling.as_str());
         Self {
-            group: sheet.value("sibling_group_id").and_then(|it| Some(it.as_str()?.to_uppercase())),
+            group: sheet
+                .value("sibling_group_id")
+                .and_then(|it| Some(it.identifier()?.to_uppercase())),
             people: events
                 .filter_map(|it| {
                     Some((it.id.untyped(), it.details.get("person")?.as_str()?.to_owned()))

@@ -137,7 +137,7 @@ fn every_planted_date_is_found_in_the_facts() {
         let fact = facts.get(name).unwrap_or_else(|| panic!("{planted:?} has no {name}"));
         assert_eq!(fact.value.day(), Some(planted.shown_on), "{planted:?} {name}");
         assert_eq!(fact.may_be_earlier, planted.shown_on != planted.began_on, "{planted:?}");
-        let Some(CareValue::Code(shown)) = facts.get("placement_type").map(|fact| &fact.value)
+        let Some(CareValue::Text(shown)) = facts.get("placement_type").map(|fact| &fact.value)
         else {
             panic!("{planted:?} has no placement")
         };
@@ -160,7 +160,7 @@ fn adoption_is_the_plan_if_it_was_decided_and_not_reversed() {
             Story::PlacementOrderWaiting
             | Story::PlacementOrderWaitingLong
             | Story::AdoptiveRecent => {
-                assert_eq!(option, Some(&CareValue::Code("adoption")));
+                assert_eq!(option, Some(&CareValue::code("adoption")));
             }
             Story::PlacementOrderPlanChanged => assert_eq!(option, None),
             _ => {}

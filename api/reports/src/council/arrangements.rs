@@ -3,7 +3,6 @@
 
 use chrono::NaiveDate;
 use permanence_cases::facts::sheet::Sheet;
-use permanence_cases::imported::details_of;
 use permanence_core::care::{Home, LegalStatus, PlacementGroup, TimeInCare, Timeline};
 use permanence_core::code::camel;
 use permanence_core::contract::code::is_favourable;
@@ -22,7 +21,7 @@ pub(super) fn is_long_term(
     current: &Home,
     on: NaiveDate,
 ) -> bool {
-    let since = sheet.value(fact::BECAME_LOOKED_AFTER_ON).and_then(day);
+    let since = sheet.day(fact::BECAME_LOOKED_AFTER_ON);
     let long_from = since.and_then(|since| long_term_care_after(policy).from(since));
     current.is_long_term || long_from.is_some_and(|day| day <= on)
 }
@@ -61,7 +60,7 @@ fn was_long_term(sheet: &Sheet<'_>, facts: &Facts, current: &Home) -> bool {
 /// The day on which a source changed this placement's code to long-term, which the episode itself does not show.
 /// It can be after the day of the sheet.
 fn recoded_on(sheet: &Sheet<'_>, current: &Home) -> Option<NaiveDate> {
-    let on = details_of(&sheet.child.case).ok()?.imported.recoded_long_term_on?;
+    let on = sheet.child.imported().recoded_long_term_on?;
     let then = sheet.child.timeline(&Dictionary::default(), on).ok()?;
     let has_moved = homes(&then).any(|home| home.started_on > current.started_on);
     (!has_moved).then_some(on)

@@ -6,7 +6,6 @@ use permanence_cases::facts::sheet::Sheet;
 use permanence_cases::merged::duplicates;
 use permanence_core::calendar::Period;
 use permanence_core::contract::fact;
-use permanence_core::contract::record::day;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
 
@@ -77,10 +76,10 @@ impl Totals {
 /// When the child's latest time in care began. An imported list can give an earlier day than the first episode on record.
 fn start_of_care(sheet: &Sheet<'_>) -> Option<StartOfCare> {
     let time = sheet.timeline.times_in_care().last()?;
-    let given = sheet.value(fact::BECAME_LOOKED_AFTER_ON).and_then(day);
+    let given = sheet.day(fact::BECAME_LOOKED_AFTER_ON);
     let on = given.filter(|on| *on <= sheet.as_of).unwrap_or(time.started_on);
     let settled = sheet.settled.get(fact::BECAME_LOOKED_AFTER_ON).map(|it| &it.sourced);
-    let may_be_earlier = match settled.filter(|it| day(&it.value) == Some(on)) {
+    let may_be_earlier = match settled.filter(|it| it.value.day() == Some(on)) {
         Some(told) => told.may_be_earlier,
         None => time.may_be_earlier && on == time.started_on,
     };

@@ -15,7 +15,6 @@ use permanence_cases::record::CaseFilter;
 use permanence_core::PermanenceOption;
 use permanence_core::care::{EndReason, TimeInCare};
 use permanence_core::contract::fact;
-use permanence_core::contract::record::day;
 use permanence_core::facts::Dictionary;
 use permanence_drift::findings::store::cases_after;
 use permanence_service::external::record::{ExternalRef, refs_in};
@@ -129,9 +128,9 @@ fn exact_day(sheet: &Sheet<'_>, name: &str) -> Option<NaiveDate> {
     let value = sheet.value(name)?;
     let mut given = sheet.accounts.iter().filter_map(|account| account.facts.get(name));
     let is_exact = sheet.settled.get(name).is_none_or(|it| !it.sourced.may_be_earlier)
-        || sheet.said.iter().any(|it| it.name.as_str() == name && it.value == *value)
+        || sheet.said.iter().any(|it| it.name.as_str() == name && it.value == value.to_json())
         || given.any(|told| !told.may_be_earlier && told.value == *value);
-    day(value).filter(|_| is_exact)
+    value.day().filter(|_| is_exact)
 }
 
 /// Lists the steps of all children within the caller's scope. A decision that was reversed has an entry of its own.

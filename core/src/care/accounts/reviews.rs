@@ -4,12 +4,11 @@
 //! For the days that a source covers, only that source is used: the same review is often recorded a day apart, and
 //! would be counted twice. A review well after its last one is added, because it decides when the next is due.
 
-use std::collections::BTreeMap;
-
 use chrono::NaiveDate;
-use serde_json::{Value, json};
 
-use super::{Account, ChosenFact, FactSource, SourcedValue, choose, day, ranked};
+use super::{
+    Account, CareValue, ChosenFact, FactSource, SettledFacts, SourcedValue, choose, ranked,
+};
 
 pub(super) const LIST: &str = "reviews";
 pub(super) const FROM: &str = "reviews_known_from";
@@ -26,53 +25,53 @@ const SAME_WITHIN_DAYS: i64 = 7;
 struct SourceReviews {
     by: FactSource,
     known_on: NaiveDate,
-    held: Vec<Value>,
+    held: Vec<CareValue>,
     /// `None` means from the first day in care.
     from: Option<NaiveDate>,
     to: NaiveDate,
 }
 
-pub(super) fn add(settled: &mut BTreeMap<String, ChosenFact>, accounts: &[Account]) {
+pub(super) fn add(settled: &mut SettledFacts, accounts: &[Account]) {
     let mut known: Vec<SourceReviews> =
         ranked(accounts, &[LIST, FROM]).into_iter().filter_map(read).collect();
     // If another source has a review in this time in care, an empty cell of a list means "not filled in" and not "no review".
-    let began = settled.get("became_looked_after_on").and_then(|it| day(&it.sourced.value));
+    let began = settled.get("became_looked_after_on").and_then(|it| it.sourced.value.day());
     let days = known.iter().flat_map(|it| &it.held).filter_map(held_on);
     let first = days.filter(|on| Some(*on) >= began).min().unwrap_or(NaiveDate::MAX);
     known.retain(|it| it.by != FactSource::AnnexA || !it.held.is_empty() || it.to < first);
     // Sort the sources by the last day that they cover.
     known.sort_by_key(|known| known.to);
     let Some(all) = known.into_iter().reduce(join) else {
-        return settled.extend(choose(accounts, &[TO]).into_values().map(|it| (TO.to_owned(), it)));
+        return settled.extend(choose(accounts, &[TO]).into_iter().map(|it| (TO.into(), it.1)));
     };
-    let mut set = |name: &str, value: Value| {
+    let mut set = |name: &str, value: CareValue| {
         let sourced = SourcedValue { value, known_on: all.known_on, may_be_earlier: false };
-        settled.insert(name.to_owned(), ChosenFact { by: all.by, sourced });
+        settled.insert(name.into(), ChosenFact { by: all.by, sourced });
     };
     if let Some(from) = all.from {
-        set(FROM, json!(from));
+        set(FROM, from.into());
     }
-    set(TO, json!(all.to));
+    set(TO, all.to.into());
     if all.from.is_none() || !all.held.is_empty() {
-        set(LIST, Value::Array(all.held));
+        set(LIST, CareValue::List(all.held));
     }
 }
 
 fn read(account: &Account) -> Option<SourceReviews> {
     // A return that begins during the time in care and has no review still gives the first day that it covers.
     let list = account.facts.get(LIST).or_else(|| account.facts.get(FROM))?;
-    let on = |name: &str| account.facts.get(name).and_then(|sourced| day(&sourced.value));
+    let on = |name: &str| account.facts.get(name).and_then(|sourced| sourced.value.day());
     Some(SourceReviews {
         by: account.by,
         known_on: list.known_on,
-        held: list.value.as_array().cloned().unwrap_or_default(),
+        held: list.value.as_list().unwrap_or_default().to_vec(),
         from: on(FROM),
         to: on(TO).unwrap_or(list.known_on),
     })
 }
 
-fn held_on(review: &Value) -> Option<NaiveDate> {
-    day(review.get("reviewOn")?)
+fn held_on(review: &CareValue) -> Option<NaiveDate> {
+    Some(review.review()?.on)
 }
 
 /// Merges two lists; the second must not end before the first. For days that both cover, the list that covers more days

@@ -1,6 +1,8 @@
 //! Tests which value is chosen when several sources give the same fact about a child.
 
 #![allow(clippy::unwrap_used)]
+use serde_json::{Value, json};
+
 use super::*;
 
 fn day(text: &str) -> NaiveDate {
@@ -11,18 +13,18 @@ fn day(text: &str) -> NaiveDate {
 fn account(by: FactSource, known_on: &str, facts: Value) -> Account {
     let sourced = |(name, value): (&String, &Value)| {
         let sourced = SourcedValue {
-            value: value.clone(),
+            value: value.into(),
             known_on: day(known_on),
             may_be_earlier: name.ends_with('~'),
         };
-        (name.trim_end_matches('~').to_owned(), sourced)
+        (name.trim_end_matches('~').into(), sourced)
     };
     Account { by, facts: facts.as_object().unwrap().iter().map(sourced).collect() }
 }
 
 fn values(accounts: &[Account]) -> Value {
     let settled = settle(accounts).into_iter().filter(|(name, _)| name != "records_known_to");
-    settled.map(|(name, fact)| (name, fact.sourced.value)).collect()
+    settled.map(|(name, fact)| (name.to_string(), fact.sourced.value.to_json())).collect()
 }
 
 #[test]

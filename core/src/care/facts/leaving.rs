@@ -47,7 +47,7 @@ fn left(facts: &mut CareFacts, history: &CareHistory, standing: &CareOnDay<'_>) 
     let Some(ended_on) = last.ended_on else { return };
     facts.set_day("left_care_on", ended_on, Some(&last.source));
     if let Some(status) = last.legal_status {
-        facts.set("last_legal_status", CareValue::Code(status.fact()), Some(&last.source));
+        facts.set("last_legal_status", CareValue::code(status.fact()), Some(&last.source));
     }
     let day_before = ended_on.pred_opt().unwrap_or(ended_on);
     if let Some(start) = CareOnDay::on(history, day_before).care() {

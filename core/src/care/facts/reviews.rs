@@ -6,7 +6,7 @@
 
 use chrono::NaiveDate;
 
-use super::{CareFacts, CareValue, ReviewOn};
+use super::{CareFacts, ReviewOn};
 use crate::care::spells::CareOnDay;
 use crate::care::{Review, Run};
 
@@ -25,7 +25,7 @@ pub(super) fn add(facts: &mut CareFacts, standing: &CareOnDay<'_>) {
     let latest = from_start.filter(|_| by_hand).or_else(|| coverage.last_run(years, as_of));
     let all_numbered =
         from_start.is_some_and(|run| held.iter().all(|review| review.held_on <= run.to));
-    let list = held
+    let list: Vec<ReviewOn> = held
         .iter()
         .zip(1..)
         .map(|(review, number)| ReviewOn {
@@ -37,7 +37,7 @@ pub(super) fn add(facts: &mut CareFacts, standing: &CareOnDay<'_>) {
     let whole = from_start.is_some() && from_start == latest;
     if !held.is_empty() || whole {
         let source = held.last().map(|review| &review.source);
-        facts.set("reviews", CareValue::Reviews(list), source);
+        facts.set("reviews", list.into_iter().collect(), source);
     }
     let ends = latest.map(|run| run.to);
     let ends = ends.or_else(|| held.last().map(|review| review.held_on));

@@ -30,7 +30,7 @@ pub(super) fn add(facts: &mut CareFacts, standing: &CareOnDay<'_>) {
         facts.none(name);
     }
     if open {
-        let status = CareValue::Code("short_breaks");
+        let status = CareValue::code("short_breaks");
         facts.set("legal_status", status, Some(&latest.source));
     }
     let is_running = open || is_between_breaks(history.date_of_birth, latest, as_of);
@@ -51,7 +51,7 @@ pub(super) fn add(facts: &mut CareFacts, standing: &CareOnDay<'_>) {
     facts.start("short_breaks_started_on", start);
     breaks.retain(|episode| episode.started_on >= first.started_on);
     if let Some(kind) = latest.placement.and_then(|it| it.group().fact()) {
-        facts.set("short_break_placement_type", CareValue::Code(kind), Some(&latest.source));
+        facts.set("short_break_placement_type", CareValue::code(kind), Some(&latest.source));
         facts.set_day("short_break_placed_on", latest.started_on, Some(&latest.source));
     }
     super::break_limits::add(facts, history, &breaks, as_of);

@@ -1,37 +1,13 @@
-//! The types that hold the facts worked out from a care history: each fact's name, its value, and the record that shows it.
+//! The facts worked out from a care history, each with the record that shows it.
 
 use std::collections::BTreeMap;
 
 use chrono::NaiveDate;
 use serde_json::{Map, Value, json};
 
-use crate::care::Source;
 use crate::care::spells::Start;
+use crate::care::{CareValue, Source};
 use crate::code::camel;
-
-/// A review with its number in the period of care, when that can be known.
-#[derive(Debug, Clone, Copy, PartialEq, Eq)]
-pub struct ReviewOn {
-    /// 1 for the first of the period of care.
-    pub number: Option<u32>,
-    /// Day it was held.
-    pub on: NaiveDate,
-}
-
-/// The value of a fact of a care history.
-#[derive(Debug, Clone, PartialEq, Eq)]
-pub enum CareValue {
-    /// Known to be none.
-    None,
-    /// A day.
-    Day(NaiveDate),
-    /// Yes or no.
-    Answer(bool),
-    /// A code.
-    Code(&'static str),
-    /// Reviews, in order.
-    Reviews(Vec<ReviewOn>),
-}
 
 /// A fact with its source.
 #[derive(Debug, Clone, PartialEq, Eq)]
@@ -97,34 +73,5 @@ impl CareFacts {
             source: Some(start.shown_by.source.clone()),
         };
         self.0.insert(name, fact);
-    }
-}
-
-impl CareValue {
-    /// The day, for a fact that is one.
-    #[must_use]
-    pub const fn day(&self) -> Option<NaiveDate> {
-        match self {
-            Self::Day(day) => Some(*day),
-            _ => None,
-        }
-    }
-
-    /// The value as in a policy question.
-    #[must_use]
-    pub fn to_json(&self) -> Value {
-        match self {
-            Self::None => Value::Null,
-            Self::Day(day) => json!(day),
-            Self::Answer(answer) => json!(answer),
-            Self::Code(code) => json!(code),
-            Self::Reviews(reviews) => reviews
-                .iter()
-                .map(|review| match review.number {
-                    Some(number) => json!({ "reviewOn": review.on, "reviewNumber": number }),
-                    None => json!({ "reviewOn": review.on }),
-                })
-                .collect(),
-        }
     }
 }

@@ -287,7 +287,8 @@ impl<'a> CleanedHistory<'a> {
 }
 
 /// Whether a record is dated too long after the end of care to belong to that time in care.
-pub(super) fn is_long_after(day: NaiveDate, left_on: NaiveDate) -> bool {
+#[must_use]
+pub fn is_long_after(day: NaiveDate, left_on: NaiveDate) -> bool {
     (day - left_on).num_days() > WRITE_UP_DAYS
 }
 

@@ -13,6 +13,7 @@ mod source;
 use chrono::NaiveDate;
 
 pub use doubt::Doubt;
+pub use episodes::is_long_after;
 pub(in crate::care) use episodes::{CleanedHistory, SERIES_ENDS_AFTER, is_between_breaks};
 pub use evidence::Evidence;
 pub use involvement::Involvement;

@@ -4,13 +4,13 @@
 //! An entry without a date has the day of its record, or of the first list 8 that had this plan. A child whose plan has
 //! ended without another has no plan.
 
-use std::collections::BTreeMap;
-
 use chrono::NaiveDate;
-use serde_json::{Value, json};
+use serde_json::Value;
 
 use super::{Timeline, is_same_plan};
-use crate::care::{ChosenFact, FactSource, PlacementGroup, SourcedValue};
+use crate::care::{
+    CareValue, ChosenFact, FactKey, FactSource, PlacementGroup, SettledFacts, SourcedValue,
+};
 use crate::contract::fact;
 use crate::scope::Scope;
 
@@ -200,8 +200,8 @@ impl Timeline {
     }
 
     /// The facts of the plan that applies, by name in snake case.
-    pub fn plan_facts(&self) -> BTreeMap<String, ChosenFact> {
-        let Some(plan) = self.plan() else { return BTreeMap::new() };
+    pub fn plan_facts(&self) -> SettledFacts {
+        let Some(plan) = self.plan() else { return SettledFacts::new() };
         let all = || self.plans().iter().flat_map(|plan| &plan.entries);
         // A form or a decision that only repeats the plan does not count as an update of it.
         let is_typed = |of_ssd: &PlanEntry| {
@@ -220,25 +220,31 @@ impl Timeline {
         let chosen = plan.entries.iter().find(|it| it.source != PlanSource::Undated);
         let with = |name: &str| {
             let mut latest_first = plan.entries.iter().rev();
-            latest_first.find_map(|it| Some((it, it.details.get(name)?.as_array()?.clone())))
+            latest_first.find_map(|it| Some((it, it.details.get(name)?.as_array()?)))
         };
-        let fallbacks =
-            |it: &PlanEntry| it.details.get("contingency").cloned().unwrap_or(json!([]));
+        let fallbacks = |it: &PlanEntry| {
+            it.details.get("contingency").map_or(CareValue::List(Vec::new()), CareValue::from)
+        };
         let contingency = with("contingency").filter(|(_, options)| !options.is_empty());
         let facts = [
-            (fact::HAS_PERMANENCE_PLAN, written.or(chosen).map(|it| (it, json!(true)))),
+            (fact::HAS_PERMANENCE_PLAN, written.or(chosen).map(|it| (it, true.into()))),
             (fact::PERMANENCE_PLAN_ON, first.map(dated)),
             (fact::PERMANENCE_PLAN_UPDATED_ON, update.max_by_key(|entry| entry.on).map(dated)),
-            (fact::OPTION, plan.choice().map(|it| (it, json!(it.option)))),
+            (
+                fact::OPTION,
+                plan.choice().map(|it| {
+                    (it, it.option.as_ref().map(|code| CareValue::Text(code.into())).into())
+                }),
+            ),
             (fact::OPTION_CHOSEN_ON, chosen.map(dated)),
-            (fact::LEGAL_ORDERS, with("orders").map(|(it, orders)| (it, orders.into()))),
+            (fact::LEGAL_ORDERS, with("orders").map(|(it, orders)| (it, orders.iter().collect()))),
             (fact::CONTINGENCY_PLAN_ON, contingency.map(|(it, _)| dated(it))),
             (fact::FALLBACK_OPTIONS, plan.event().map(|it| (it, fallbacks(it)))),
         ];
-        let settled = |(name, given): (&str, Option<(&PlanEntry, Value)>)| {
+        let settled = |(name, given): (&'static str, Option<(&PlanEntry, CareValue)>)| {
             let (entry, value) = given?;
             let sourced = SourcedValue { value, known_on: entry.on, may_be_earlier: false };
-            Some((name.to_owned(), ChosenFact { by: entry.by, sourced }))
+            Some((FactKey::const_new(name), ChosenFact { by: entry.by, sourced }))
         };
         facts.into_iter().filter_map(settled).collect()
     }
@@ -254,8 +260,8 @@ impl Timeline {
     }
 }
 
-fn dated(entry: &PlanEntry) -> (&PlanEntry, Value) {
-    (entry, json!(entry.on))
+fn dated(entry: &PlanEntry) -> (&PlanEntry, CareValue) {
+    (entry, entry.on.into())
 }
 
 fn add(plans: &mut Vec<Plan>, entry: PlanEntry) {

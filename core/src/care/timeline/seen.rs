@@ -8,9 +8,8 @@ use serde::{Deserialize, Serialize};
 
 use super::moves::{Change, Home};
 use super::{Timeline, is_well_after};
-use crate::care::{Account, ChosenFact, CodedValue, Placement, PlacementGroup};
+use crate::care::{Account, CodedValue, Placement, PlacementGroup, SettledFacts};
 use crate::contract::fact;
-use crate::contract::record::day;
 use crate::scope::Scope;
 
 /// A span that a list showed, and that had ended by the day of a later list.
@@ -31,13 +30,13 @@ impl Timeline {
     pub fn with_facts(
         mut self,
         accounts: &[Account],
-        facts: &BTreeMap<String, ChosenFact>,
+        facts: &SettledFacts,
         earlier: &[EarlierSpan],
         episodes_to: Option<NaiveDate>,
     ) -> Self {
         let sourced = |name: &str| facts.get(name).map(|fact| &fact.sourced);
         let as_of = self.as_of;
-        let date = |name: &str| day(&sourced(name)?.value).filter(|on| *on <= as_of);
+        let date = |name: &str| sourced(name)?.value.day().filter(|on| *on <= as_of);
         let last = self.times.last();
         let left_on = last.and_then(|time| time.ended_on);
         let last_episode = last.and_then(|time| time.episodes.last()).map(|it| it.started_on);
@@ -80,7 +79,7 @@ impl Timeline {
         {
             let starts =
                 accounts.iter().filter_map(|it| it.facts.get(fact::BECAME_LOOKED_AFTER_ON));
-            let exact = starts.filter(|it| !it.may_be_earlier).filter_map(|it| day(&it.value));
+            let exact = starts.filter(|it| !it.may_be_earlier).filter_map(|it| it.value.day());
             if let Some(on) = exact.filter(|on| *on <= time.started_on).max() {
                 (time.started_on, time.may_be_earlier) = (on, false);
             }
@@ -88,7 +87,7 @@ impl Timeline {
         let group = group_of(sourced(fact::PLACEMENT_TYPE).and_then(|it| it.value.as_str()));
         // The list of adoptions (Annex A list 10) still has the day of a placement after the placement has ended.
         let with_adopters = (accounts.iter())
-            .filter_map(|it| day(&it.facts.get(fact::PLACED_FOR_ADOPTION_ON)?.value))
+            .filter_map(|it| it.facts.get(fact::PLACED_FOR_ADOPTION_ON)?.value.day())
             .filter(|on| is_news(on) && Some(*on) < placed_on)
             .max()
             .filter(|_| group.is_some_and(|group| group != PlacementGroup::Adoptive));
@@ -107,8 +106,8 @@ impl Timeline {
         }
         self.see_move(placed_on, group, sourced(fact::MATCHED).is_some_and(|it| it.value == true));
         let reviews =
-            sourced(fact::REVIEWS).and_then(|it| it.value.as_array()).into_iter().flatten();
-        self.add_reviews(reviews.filter_map(|review| day(review.get("reviewOn")?)));
+            sourced(fact::REVIEWS).and_then(|it| it.value.as_list()).into_iter().flatten();
+        self.add_reviews(reviews.filter_map(|review| Some(review.review()?.on)));
         self
     }
 

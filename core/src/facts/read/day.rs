@@ -6,7 +6,7 @@ use serde_json::Value;
 use crate::calendar::london;
 use crate::facts::{FactType, FactValue};
 
-pub(super) fn date(value: &Value) -> Option<NaiveDate> {
+pub(crate) fn date(value: &Value) -> Option<NaiveDate> {
     let text = value.as_str().filter(|text| london::fits(text, "0000-00-00"))?;
     let (year, month, day) = (text.get(..4)?, text.get(5..7)?, text.get(8..)?);
     NaiveDate::from_ymd_opt(year.parse().ok()?, month.parse().ok()?, day.parse().ok()?)

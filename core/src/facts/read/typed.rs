@@ -8,6 +8,7 @@ use serde_json::{Map, Value};
 
 use super::place::Members;
 use super::{MAX_LIST_ENTRIES, MAX_TEXT_CHARACTERS};
+use crate::care::CareValue;
 use crate::code::{Code, FactName};
 use crate::facts::{Dictionary, FactType, FactValue, Facts};
 
@@ -17,7 +18,7 @@ impl Facts {
     /// Returns the facts that have their documented form, and the others as JSON for [`Facts::read_stored`].
     pub fn renamed(self, dictionary: &Dictionary) -> (Self, Map<String, Value>) {
         let own_name = |name: &FactName| {
-            let (own, fact) = dictionary.by_wire_name(&name.camel())?;
+            let (own, fact) = dictionary.by_name(name.as_str())?;
             (own == name || self.is_absent(own.as_str())).then_some((own, &fact.kind))
         };
         let names: Vec<_> = self.iter().map(|(name, _)| own_name(name)).collect();
@@ -36,6 +37,15 @@ impl Facts {
 }
 
 impl Dictionary {
+    /// A value from the records as this dictionary names and types it. `None` if it lacks the fact, or if only reading the
+    /// value's JSON can tell what it means.
+    pub fn typed(&self, name: &str, value: &CareValue) -> Option<(&FactName, FactValue)> {
+        let (own, fact) = self.by_name(name)?;
+        let fits =
+            |it: &FactValue| self.derived_from(own.as_str()).is_none() && self.fits(it, &fact.kind);
+        Some((own, value.to_fact().filter(fits)?))
+    }
+
     /// Whether reading the JSON of a value as this type is certain to give the same value.
     fn fits(&self, value: &FactValue, kind: &FactType) -> bool {
         use {FactType as Type, FactValue as Is};

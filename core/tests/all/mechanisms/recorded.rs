@@ -1,6 +1,6 @@
 //! The facts that a rulebook derives from a child's records.
 
-use permanence_core::care::Timeline;
+use permanence_core::care::{CareValue, Timeline};
 use permanence_core::contract::record::{Record, RecordKind};
 use permanence_core::rulebook::{CouncilPolicy, Problem, current_facts};
 use serde_json::{Value, json};
@@ -42,14 +42,16 @@ fn records() -> Vec<Record> {
 /// The one fact that the entries give; `known` is what other sources say.
 fn derived(recorded: Value, as_of: &str, known: Value) -> Option<Value> {
     let policy = policy(recorded).unwrap();
+    let known = known.as_object().into_iter().flatten();
+    let known: Vec<_> = known.map(|(name, it)| (name, CareValue::from(it))).collect();
     let facts = current_facts(
         records().iter(),
         policy.editions()[0].dictionary(),
         &Timeline::default(),
         as_of.parse().unwrap(),
-        |name| known.get(name.as_str()).cloned(),
+        |name| known.iter().find(|it| it.0 == name.as_str()).map(|it| &it.1),
     );
-    facts.into_values().next().map(|told| told.value)
+    facts.into_values().next().map(|told| told.value.to_json())
 }
 
 fn heard(more: Value) -> Value {
