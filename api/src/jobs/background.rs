@@ -7,12 +7,13 @@ use chrono::Timelike as _;
 use permanence_case_file::redactions::overwrite;
 use permanence_case_file::redactions::watch;
 use permanence_core::calendar::london;
-use permanence_drift::findings::service::count_findings;
+use permanence_drift::weekly::service::prepare;
 use permanence_events::mail::send_forever;
 use permanence_events::webhooks::worker::deliver_forever;
 use permanence_host::plugins::Council;
 use permanence_imports::folders::Watcher;
 use permanence_imports::service::Worker;
+use permanence_service::CouncilContext;
 use permanence_service::audit::checkpoint::write_checkpoint;
 use permanence_service::config::Config;
 use permanence_service::{Caller, LastSuccess, Services};
@@ -134,8 +135,10 @@ async fn write_checkpoints(services: Services) {
 
 /// Evaluates the caseload, so that the first person who asks for the overdue children does not wait for it.
 async fn prepare_drift(services: &Services, council: &Arc<Council>) {
-    let (caller, today) = (Caller::of_jobs(council.code()), services.today());
-    if let Err(cause) = count_findings(services, council, &caller, today).await {
+    let caller = Caller::of_jobs(council.code());
+    let context =
+        CouncilContext { services: services.clone(), caller, council: Arc::clone(council) };
+    if let Err(cause) = Box::pin(prepare(&context)).await {
         tracing::warn!(council = %council.code(), error = &cause as &dyn std::error::Error, "the overdue children could not be evaluated in advance");
     }
 }
@@ -149,6 +152,7 @@ async fn run_jobs(
     memory: Option<MemoryLimit>,
 ) {
     tokio::time::sleep(FIRST_JOBS_AFTER.min(every)).await;
+    let mut has_run = false;
     loop {
         let mut all = true;
         let latest = services.latest().councils;
@@ -159,6 +163,10 @@ async fn run_jobs(
         for council in latest.iter() {
             let services = services.latest();
             let council = services.councils.get(council.code().as_str()).unwrap_or(council);
+            // The list goes first, because the tasks can then share its reads. But the first run has to apply the destruction log.
+            if has_run && memory.is_none_or(MemoryLimit::has_room) {
+                prepare_drift(&services, council).await;
+            }
             match super::run(&services, services.today(), Some(council.code())).await {
                 Ok(reports) => {
                     for report in reports {
@@ -182,6 +190,7 @@ async fn run_jobs(
                 }
             }
         }
+        has_run = all;
         if all {
             LastSuccess::now(&services.last_success.jobs);
         }

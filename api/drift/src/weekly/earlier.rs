@@ -3,7 +3,7 @@
 //! The records of that day are read from the audit log. Today's records would give a wrong result: a review that was
 //! entered late would never appear overdue, and a newer import may have added a plan that was missing then.
 
-use std::collections::{BTreeMap, HashMap};
+use std::collections::{BTreeMap, HashMap, HashSet};
 use std::sync::Arc;
 
 use chrono::{DateTime, NaiveDate, NaiveTime, Utc};
@@ -35,22 +35,33 @@ type Documents = BTreeMap<(String, Option<AnyId>), String>;
 /// Finds the new and the resolved reasons of these children since `day`.
 ///
 /// The earlier list is rebuilt from the audit log. Today's records are used instead if the council had no records on
-/// `day`, or if `as_of` is in the past too.
+/// `day`, or if `as_of` is in the past too. `stored` are the children whose records have just been read, as they are stored.
 pub(crate) async fn compare(
     context: &CouncilContext,
     entries: Vec<Arc<Entry>>,
+    mut stored: Vec<Child>,
     day: NaiveDate,
     as_of: NaiveDate,
 ) -> Result<HashMap<CaseId, Arc<ChangesSince>>, ServiceError> {
     let ids: Vec<CaseId> = entries.iter().map(|entry| entry.case.id).collect();
     let rewinds = as_of >= context.services.today();
+    let resting = entries.iter().filter(|it| it.rests_from.is_some_and(|from| from <= day));
+    let mut resting: HashSet<CaseId> = resting.map(|it| it.case.id).collect();
     let load = context.work().list(async move |conn, caller| {
-        let cases = case_list_by_ids(conn, &caller.council, &ids).await?;
-        let children = children_as_stored(conn, &caller.council, cases).await?;
-        if rewinds && let Some(past) = past_at(conn, &caller.council, &ids, end_of(day)).await? {
-            return Ok((rewind(conn, &caller.council, children, &past).await?, true));
+        let council = &caller.council;
+        let past = if rewinds { past_at(conn, council, &ids, end_of(day)).await? } else { None };
+        // A case that was already at rest, with the same records, was on no list.
+        resting.retain(|id| past.as_ref().is_none_or(|it| !it.changed.contains(id)));
+        let mut unread = ids;
+        unread.retain(|id| !resting.contains(id) && stored.iter().all(|it| it.case.id != *id));
+        if !unread.is_empty() {
+            let cases = case_list_by_ids(conn, council, &unread).await?;
+            stored.extend(children_as_stored(conn, council, cases).await?);
         }
-        Ok::<_, StoreError>((children, false))
+        Ok::<_, StoreError>(match past {
+            Some(past) => (rewind(conn, council, stored, &past).await?, true),
+            None => (stored, false),
+        })
     });
     let (children, is_rewound) = load.await?;
     let panels = CouncilRecords::load(context, &children, day).await?;

@@ -17,7 +17,7 @@ use permanence_core::rulebook::{Policy, ProcessStep};
 use permanence_core::weekly::{
     Assessment, Outlook, Practice, Progress, Reason, Situation, Wait, Window,
 };
-use permanence_core::{Answer, Capability, FactName, FactValue, Finding};
+use permanence_core::{Answer, Capability, FactName, FactValue, Facts, Finding};
 use permanence_host::plugins::{Council, EditionQuestion, EvaluateError};
 use permanence_panel::due_work::postponed::{OverdueRequests, overdue_requests};
 use permanence_service::calendar::Calendar;
@@ -53,6 +53,10 @@ pub(crate) struct Evaluated {
     pub is_left_out: bool,
     /// Whether the case was open, or is closed and in doubt.
     pub is_listed: bool,
+    /// See [`Sheet::rests_from`](permanence_cases::facts::sheet::Sheet::rests_from).
+    pub rests_from: Option<NaiveDate>,
+    /// The facts from the child's own records, if the case is open.
+    pub own_facts: Option<Facts>,
 }
 
 impl Evaluated {
@@ -189,6 +193,8 @@ pub(crate) fn evaluate(
             remedies: child.remedies,
             is_left_out: child.absent.is_some() && syncs.is_running(),
             is_listed: child.is_listed,
+            rests_from: child.rests_from,
+            own_facts: child.own_facts,
         }
     });
     Ok(evaluated.collect())
@@ -212,6 +218,8 @@ pub(crate) struct ChildQuestions {
     remedies: Remedies,
     absent: Option<Absent>,
     is_listed: bool,
+    rests_from: Option<NaiveDate>,
+    own_facts: Option<Facts>,
     /// Whether the case is a carer's, to which no rule about children applies.
     is_carer: bool,
 }
@@ -238,6 +246,7 @@ pub(crate) fn questions(
 ) -> Result<ChildQuestions, ServiceError> {
     let sheet = child.open_work(policy.dictionary(), window.as_of)?;
     let (mut facts, rejected) = sheet.facts_and_rejected();
+    let own_facts = child.case.closed_on.is_none().then(|| facts.clone());
     calendar.add_to(policy, &mut facts);
     let mut situation = Situation::of(&facts);
     situation.known_to = sheet.complete.episodes.to.or(situation.known_to);
@@ -272,6 +281,8 @@ pub(crate) fn questions(
         absent,
         is_listed: !is_carer && (was_open(&child.case, window.as_of) || care.doubt().is_some()),
         is_carer,
+        rests_from: sheet.rests_from(care),
+        own_facts,
         timeline: sheet.timeline,
     })
 }

@@ -15,8 +15,8 @@ use permanence_returns::reference_key;
 use permanence_service::{Caller, CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
 
-use super::caseload::Selection;
 use super::caseload::group::Group;
+use super::caseload::{A_WEEK, Selection};
 use super::families::Families;
 use super::filters::ChildFilters;
 use super::lists::{GroupLists, Weekly};
@@ -55,6 +55,17 @@ pub async fn weekly(
 ) -> Result<Weekly, ServiceError> {
     let cases = selected(context, &question).await?;
     lists(context, &cases, &question).await
+}
+
+/// Evaluates today's list and its comparison with last week, so that no one has to wait for them.
+///
+/// # Errors
+/// As [`weekly`].
+pub async fn prepare(context: &CouncilContext) -> Result<(), ServiceError> {
+    let today = context.services.today();
+    let question =
+        WeeklyQuestion { since: today.checked_sub_days(A_WEEK), ..WeeklyQuestion::on(today) };
+    weekly(context, question).await.map(drop)
 }
 
 /// Like [`weekly`], but only for the children who pass a request's filters.

@@ -14,6 +14,7 @@ pub(crate) mod overdue;
 pub mod postponed;
 pub mod restored;
 mod restrictions;
+pub mod shared;
 mod status;
 pub(crate) mod store;
 mod syncs;

@@ -1,5 +1,5 @@
 //! The cache of a council's cases for the weekly list, divided into groups. Before each request it reads from the
-//! audit log which cases have changed, and discards their results.
+//! audit log which cases have changed, and discards their results. On a new day it keeps only the closed cases that are at rest.
 
 use std::collections::{BTreeMap, HashMap, HashSet};
 use std::sync::Arc;
@@ -13,7 +13,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
 use permanence_store::{CaseScope, StoreError};
 
-use super::group::{CacheSlot, Group, GroupTotals};
+use super::group::{CacheSlot, EntryCell, Group, GroupTotals};
 use super::store::{CaseSummary, GroupKey, case_summaries};
 use crate::weekly::earlier::end_of;
 use crate::weekly::service::WeeklyQuestion;
@@ -37,13 +37,17 @@ impl Caseload {
     /// Forgets what was computed for the cases that changed. Nothing is altered if the database fails.
     pub async fn refresh(&mut self, context: &CouncilContext) -> Result<(), ServiceError> {
         let day = context.services.today();
-        let (since, coverage) = (self.seq.filter(|_| self.day == day), self.coverage.clone());
+        let is_same_edition = std::ptr::eq(context.policy(self.day)?, context.policy(day)?);
+        let since = self.seq.filter(|_| self.day <= day && is_same_edition);
+        let (coverage, is_new_day) = (self.coverage.clone(), self.day != day);
         let read = context.work().list(async move |conn, caller| {
             let mut mark = changes_since(conn, &caller.council, since, Cache::Findings).await?;
             if mark.coverage != coverage {
                 mark.changed = ChangedCases::All;
             }
             let cases = match &mark.changed {
+                // A birthday can move a case to another group.
+                _ if is_new_day => case_summaries(conn, &caller.council, None, day).await?,
                 ChangedCases::Cases(ids) if ids.is_empty() => Vec::new(),
                 ChangedCases::Cases(ids) => {
                     case_summaries(conn, &caller.council, Some(ids), day).await?
@@ -53,7 +57,12 @@ impl Caseload {
             Ok::<_, StoreError>((mark, cases))
         });
         let (mark, cases) = read.await?;
+        let mut resting = HashMap::new();
         match mark.changed {
+            ChangedCases::Cases(ids) if is_new_day => {
+                resting = std::mem::take(self).into_resting();
+                ids.iter().for_each(|id| drop(resting.remove(id)));
+            }
             ChangedCases::Cases(ids) if ids.is_empty() => {}
             ChangedCases::Cases(ids) => {
                 ids.into_iter().for_each(|id| self.remove(id));
@@ -62,7 +71,8 @@ impl Caseload {
             ChangedCases::All => *self = Self::default(),
         }
         for (id, kind, summary) in cases {
-            self.insert(id, kind, summary);
+            let entry = resting.remove(&id).unwrap_or_default();
+            self.insert(id, kind, CacheSlot { summary, entry, ..CacheSlot::default() });
         }
         (self.day, self.seq, self.coverage) = (day, Some(mark.seq), mark.coverage);
         Ok(())
@@ -115,6 +125,14 @@ impl Caseload {
         found
     }
 
+    /// The entries that also hold on later days.
+    fn into_resting(self) -> HashMap<CaseId, EntryCell> {
+        let slots = self.groups.iter().flat_map(|group| &group.slots);
+        let resting =
+            slots.filter(|(_, slot)| slot.entry().is_some_and(|it| it.rests_from.is_some()));
+        resting.map(|(id, slot)| (*id, Arc::clone(&slot.entry))).collect()
+    }
+
     /// Discards the results of the children whom a sync leaves out. Whether each of them gets a question depends on
     /// how many the sync leaves out, which any other case can change.
     fn forget_left_out(&mut self) {
@@ -134,7 +152,7 @@ impl Caseload {
         }
     }
 
-    fn insert(&mut self, id: CaseId, kind: GroupKey, summary: CaseSummary) {
+    fn insert(&mut self, id: CaseId, kind: GroupKey, slot: CacheSlot) {
         let has_room = |group: &Arc<Group>| group.slots.len() < MAX_GROUP && group.kind == kind;
         let index = self.groups.iter().rposition(has_room).unwrap_or(self.groups.len());
         if index == self.groups.len() {
@@ -142,7 +160,7 @@ impl Caseload {
         }
         self.group_of.insert(id, index);
         if let Some(slots) = self.edit(index) {
-            slots.insert(id, CacheSlot { summary, ..CacheSlot::default() });
+            slots.insert(id, slot);
         }
     }
 

@@ -6,6 +6,7 @@ use std::sync::Arc;
 
 use chrono::NaiveDate;
 use permanence_cases::facts::child::Child;
+use permanence_cases::facts::prepared::{OpenWork, PreparedChild};
 use permanence_cases::imported::confirmed_end;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_core::care::{ADULT_AGE, CareState, EndReason};
@@ -18,7 +19,6 @@ use permanence_returns::LastRow;
 use permanence_service::board::CaseFindings;
 use permanence_service::{CouncilContext, ServiceError, case_people};
 use permanence_store::ids::{CaseId, ExceptionReportId};
-use serde_json::Value;
 
 use crate::steps::sight::StepVisibility;
 use crate::steps::store_dropped::{DroppedTask, dropped_tasks};
@@ -48,6 +48,9 @@ pub struct Entry {
     pub(crate) is_reportable: bool,
     /// Whether a running sync leaves the child out.
     pub(super) is_left_out: bool,
+    /// The day from which the case is closed and free of doubt until its records change, if that is certain. The entry is
+    /// then also that of later days.
+    pub(crate) rests_from: Option<NaiveDate>,
     pub(crate) care: CareState,
     /// The day on which a manager confirmed an end of care that was in doubt.
     pub(crate) end_confirmed_on: Option<NaiveDate>,
@@ -151,13 +154,14 @@ pub(crate) fn can_be_reported(finding: &Finding) -> bool {
             && !is_of_law(&finding.clauses))
 }
 
+/// Evaluates children. Each comes back beside their entry, with the facts that were derived for it.
 pub(super) async fn entries(
     context: &CouncilContext,
     mut children: Vec<Child>,
     window: Window,
     whom: EvaluatedCases,
     carried: Option<CarriedFromLastReport<'_>>,
-) -> Result<Vec<Entry>, ServiceError> {
+) -> Result<Vec<(Entry, PreparedChild)>, ServiceError> {
     let ids: Vec<CaseId> = children.iter().map(|it| it.case.id).collect();
     let has_dropped =
         |child: &&Child| child.records_of(RecordKind::FollowUp).any(|it| it.record.is_dropped());
@@ -179,7 +183,7 @@ pub(super) async fn entries(
         let edition = policy.rulebook.edition.id.as_str().into();
         let evaluated =
             evaluate(context, &panels, &children, window, context.services.today(), whom)?;
-        let entries = children.into_iter().zip(evaluated).map(|(child, evaluated)| {
+        let entries = children.into_iter().zip(evaluated).map(|(mut child, evaluated)| {
             let (made, progress) =
                 (reports.remove(&child.case.id).unwrap_or_default(), evaluated.progress.as_ref());
             let reports = ReportOn::in_force(&made, progress, window.as_of);
@@ -224,11 +228,18 @@ pub(super) async fn entries(
             let people =
                 case_people::on_day(case_people::stored(&child.case.details), window.as_of);
             let staff = people.into_iter().filter(|it| it.staff().is_some());
-            let case = Case { details: Value::Null, ..child.case };
+            let details = child.case.details.take();
+            let case = child.case.clone();
+            child.case.details = details;
             outlook.findings.retain(|_| is_in_caseload);
             outlook.findings.shrink_to_fit();
             let judged = CaseFindings { edition: Arc::clone(&edition), findings: outlook.findings };
-            Entry {
+            // Reports and dropped tasks count from their own days, and a sync's silence grows with each day.
+            let rests_from = evaluated
+                .rests_from
+                .filter(|_| made.is_empty() && !has_dropped(&&child) && !evaluated.is_left_out);
+            let entry = Entry {
+                rests_from,
                 last_row: last_rows.remove(&case.id),
                 case,
                 is_listed,
@@ -250,7 +261,10 @@ pub(super) async fn entries(
                 tracked,
                 unchecked,
                 steps,
-            }
+            };
+            let work =
+                evaluated.own_facts.map(|facts| OpenWork { facts, timeline: evaluated.timeline });
+            (entry, PreparedChild { child, work })
         });
         Ok(entries.collect())
     });

@@ -15,13 +15,15 @@ use super::entry::Entry;
 use super::store::{CaseSummary, GroupKey};
 use crate::weekly::lists::{ChangesSince, GroupLists};
 
+/// It holds `None` for a merged duplicate, for a carer, and for a case that was removed in the meantime.
+pub(super) type EntryCell = Arc<OnceLock<Option<Arc<Entry>>>>;
+
 /// The cached results of one case, filled when first needed. A changed case gets a new slot, so a result from older
 /// records never reaches a later request.
 #[derive(Clone, Default)]
 pub(crate) struct CacheSlot {
     pub(super) summary: CaseSummary,
-    /// `None` for a merged duplicate, for a carer, and for a case that was removed in the meantime.
-    pub(super) entry: Arc<OnceLock<Option<Arc<Entry>>>>,
+    pub(super) entry: EntryCell,
     pub(crate) compared: Arc<OnceLock<Arc<ChangesSince>>>,
 }
 

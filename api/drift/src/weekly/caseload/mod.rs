@@ -3,6 +3,8 @@
 //! The cases are in small groups, each with its own counts and sort order. A request adds up the groups in its scope and
 //! merges their first rows. So a change costs one evaluation and the sorting of one group, for a council of any size. A
 //! child is evaluated only when a request needs the result.
+//!
+//! A batch of children is read once for the list, for the comparison with an earlier day, and for their tasks and trackers.
 
 mod cache;
 pub(crate) mod entry;
@@ -14,10 +16,11 @@ use std::sync::{Arc, OnceLock};
 
 use chrono::{Days, NaiveDate};
 use futures_util::{TryStreamExt as _, stream};
-use permanence_cases::facts::child::{Child, child_load, children_load};
+use permanence_cases::facts::child::{Child, child_load, children_as_stored};
 use permanence_cases::merged::merged_into;
 use permanence_cases::store::case_list_by_ids;
 use permanence_core::weekly::Window;
+use permanence_panel::due_work::shared::with_prepared;
 use permanence_service::kept::Lock;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;
@@ -106,7 +109,7 @@ impl<'a> Selection<'a> {
         window: Window,
     ) -> Result<Self, ServiceError> {
         let entries = entries(context, children, window, EvaluatedCases::All, None).await?;
-        let slots = entries.into_iter().map(|entry| {
+        let slots = entries.into_iter().map(|(entry, _)| {
             (
                 entry.case.id,
                 CacheSlot { entry: Arc::new(Some(Arc::new(entry)).into()), ..CacheSlot::default() },
@@ -152,56 +155,81 @@ impl<'a> Selection<'a> {
 
     /// Evaluates the children whose slots are still empty, and compares them with the earlier day if there is one.
     pub(crate) async fn evaluate(&self, slots: &Slots<'_>) -> Result<(), ServiceError> {
-        let (context, window) = (self.context, self.window);
-        let assess = async |some: Vec<(CaseId, CacheSlot)>| {
-            let ids: Vec<CaseId> = some.iter().map(|(id, _)| *id).collect();
-            let read = context.work().list(async move |conn, caller| {
-                let mut cases = case_list_by_ids(conn, &caller.council, &ids).await?;
-                cases.retain(|case| merged_into(case).is_none());
-                children_load(conn, &caller.council, cases).await
-            });
-            let mut children = read.await?;
-            children.retain(|it| !it.is_stated_carer());
-            let entries =
-                entries(context, children, window, EvaluatedCases::Listed, self.carried).await?;
-            Ok(entries.into_iter().map(|it| (it.case.id, Some(Arc::new(it)))).collect())
-        };
-        self.fill(slots, |slot| &slot.entry, assess).await?;
-        let Some(day) = self.since else { return Ok(()) };
-        let compare = async |some: Vec<(CaseId, CacheSlot)>| {
-            let entries = some.iter().filter_map(|(_, slot)| slot.entry().cloned());
-            compare(context, entries.collect(), day, window.as_of).await
-        };
-        self.fill(slots, |slot| &slot.compared, compare).await
-    }
-
-    async fn fill<T: Default>(
-        &self,
-        slots: &Slots<'_>,
-        room: fn(&CacheSlot) -> &OnceLock<T>,
-        compute: impl AsyncFn(Vec<(CaseId, CacheSlot)>) -> Result<HashMap<CaseId, T>, ServiceError>,
-    ) -> Result<(), ServiceError> {
-        let is_empty = |(_, slot): &(&CaseId, &CacheSlot)| room(slot).get().is_none();
-        let gaps: Vec<_> = slots.iter().copied().filter(is_empty).collect();
-        let kept = self.context.services.kept.of::<CouncilCache>(&self.context.caller.council);
-        let is_command = self.context.services.store.is_temporary();
-        let takes_turns = !is_command && gaps.len() > BATCH_SIZE;
+        let services = &self.context.services;
+        let gaps: Vec<_> = slots
+            .iter()
+            .copied()
+            .filter(|(_, it)| it.entry.get().is_none() || self.lacks_comparison(it))
+            .collect();
+        let kept = services.kept.of::<CouncilCache>(&self.context.caller.council);
+        let is_command = services.store.is_temporary();
+        let is_long = !is_command && gaps.len() > BATCH_SIZE;
         let fill_batch = async |some: &Slots<'_>| {
-            let _turn = if takes_turns { Some(kept.turn.lock().await) } else { None };
-            let some: Vec<_> = some.iter().copied().filter(is_empty).collect();
-            if some.is_empty() {
-                return Ok(());
-            }
-            let wanted = some.iter().map(|(id, slot)| (**id, CacheSlot::clone(slot)));
-            let mut found = compute(wanted.collect()).await?;
-            for (id, slot) in some {
-                room(slot).get_or_init(|| found.remove(id).unwrap_or_default());
-            }
-            Ok(())
+            let _turn = if is_long { Some(kept.turn.lock().await) } else { None };
+            // For a few children, the tasks would save less than it costs to ask whether they need it.
+            let stored =
+                Box::pin(self.assess(some, is_long && self.window.as_of == services.today()))
+                    .await?;
+            Box::pin(self.compare(some, stored)).await
         };
         let at_once = if is_command { BATCHES_OF_COMMAND } else { 1 };
         stream::iter(gaps.chunks(BATCH_SIZE).map(Ok))
             .try_for_each_concurrent(at_once, &fill_batch)
             .await
+    }
+
+    fn lacks_comparison(&self, slot: &CacheSlot) -> bool {
+        self.since.is_some() && slot.compared.get().is_none()
+    }
+
+    /// Fills the missing entries of one batch. If a comparison follows, it returns the stored records of the open cases.
+    async fn assess(
+        &self,
+        slots: &Slots<'_>,
+        shares_with_tasks: bool,
+    ) -> Result<Vec<Child>, ServiceError> {
+        let (context, window, compares) = (self.context, self.window, self.since.is_some());
+        let empty: Vec<_> = slots.iter().filter(|(_, it)| it.entry.get().is_none()).collect();
+        if empty.is_empty() {
+            return Ok(Vec::new());
+        }
+        let prepare = async || {
+            let ids: Vec<CaseId> = empty.iter().map(|(id, _)| **id).collect();
+            let read = context.work().list(async move |conn, caller| {
+                let mut cases = case_list_by_ids(conn, &caller.council, &ids).await?;
+                cases.retain(|case| merged_into(case).is_none());
+                children_as_stored(conn, &caller.council, cases).await
+            });
+            let children = read.await?;
+            let open = children.iter().filter(|it| compares && it.case.closed_on.is_none());
+            let stored: Vec<Child> = open.cloned().collect();
+            let children =
+                children.into_iter().map(Child::dated).filter(|it| !it.is_stated_carer()).collect();
+            let found =
+                entries(context, children, window, EvaluatedCases::Listed, self.carried).await?;
+            let (mut entries, prepared): (HashMap<_, _>, Vec<_>) =
+                found.into_iter().map(|(it, child)| ((it.case.id, Arc::new(it)), child)).unzip();
+            for (id, slot) in &empty {
+                slot.entry.get_or_init(|| entries.remove(id));
+            }
+            Ok((stored, prepared))
+        };
+        match shares_with_tasks {
+            true => with_prepared(context, window.as_of, prepare).await,
+            false => Ok(prepare().await?.0),
+        }
+    }
+
+    /// Fills the missing comparisons of one batch.
+    async fn compare(&self, slots: &Slots<'_>, mut stored: Vec<Child>) -> Result<(), ServiceError> {
+        let empty: Vec<_> = slots.iter().filter(|(_, it)| self.lacks_comparison(it)).collect();
+        let Some(day) = self.since.filter(|_| !empty.is_empty()) else { return Ok(()) };
+        let entries: Vec<_> = empty.iter().filter_map(|(_, it)| it.entry().cloned()).collect();
+        stored.retain(|child| entries.iter().any(|it| it.case.id == child.case.id));
+        let mut found = compare(self.context, entries, stored, day, self.window.as_of).await?;
+        for (id, slot) in empty {
+            slot.compared.get_or_init(|| found.remove(id).unwrap_or_default());
+        }
+        Ok(())
     }
 }

@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use chrono::{Days, NaiveDate};
 use permanence_cases::facts::child::Child;
-use permanence_cases::facts::sheet::Sheet;
+use permanence_cases::facts::prepared::OpenWork;
 use permanence_cases::facts::stated::PanelOrFormRecord;
 use permanence_cases::merged::entered_at;
 use permanence_cases::protections::causes::RestrictionCause;
@@ -19,7 +19,7 @@ use permanence_core::outcomes::allowed;
 use permanence_core::rulebook::{Creates, Policy, ProcessStep, Rule};
 use permanence_core::tasks::ComesBack;
 use permanence_core::weekly::{Assessment, Outlook, Situation, Window};
-use permanence_core::{Answer, Capability, Code, Effect};
+use permanence_core::{Answer, Capability, Code, Effect, Facts};
 use permanence_service::access::chairs::means_the_chair;
 use permanence_service::case_people::is_same_post;
 use permanence_service::fact_sheet::FactSheet;
@@ -108,11 +108,13 @@ impl PolicyAnswers {
         context: &CouncilContext,
         file: &ChildFile<'_>,
     ) -> Result<Self, ServiceError> {
-        let sheet = file.child.map(|child| child.open_work(file.policy.dictionary(), file.today));
-        let sheet = sheet.transpose()?;
+        let work = file.prepared.map(|it| it.open_work(file.policy.dictionary(), file.today));
         let mut answers = Self { has_facts: true, ..Self::default() };
-        answers.occasions = occasions(context, file, sheet.as_ref()).await?;
-        answers.timeline = sheet.map(|it| it.timeline).unwrap_or_default();
+        if let Some((child, work)) = file.child().zip(work.transpose()?) {
+            let OpenWork { facts, timeline } = work.into_owned();
+            (answers.occasions, answers.timeline) =
+                (occasions(context, file, child, facts).await?, timeline);
+        }
         for booking in file.bookings.iter().filter(|it| is_coming(file, it)) {
             match Box::pin(Item::load(context, &CaseScope::all(), booking.id)).await {
                 Err(ServiceError::NotFound) => {}
@@ -166,15 +168,17 @@ impl PolicyAnswers {
         self.carers_left.extend(said.carers_left_on.map(|on| (booking_id, on)));
         self.decided_outside
             .extend(item.decided_outside_on(file.policy).map(|on| (booking_id, on)));
-        let Some(child) = file.child.filter(|_| !self.occasions.is_empty()) else { return Ok(()) };
+        let Some(child) = file.child().filter(|_| !self.occasions.is_empty()) else {
+            return Ok(());
+        };
         let Some(joint) = item.with_siblings(context, file.policy).await? else { return Ok(()) };
         let shared = joint.child.stated.get(item.child.stated.len()..).unwrap_or_default();
         let Some(at) = shared.iter().map(PanelOrFormRecord::recorded_at).max() else {
             return Ok(());
         };
         let child = Child { stated: [&child.stated, shared].concat(), ..child.clone() };
-        let sheet = child.open_work(file.policy.dictionary(), file.today)?;
-        let left = occasions(context, file, Some(&sheet)).await?;
+        let facts = child.open_work(file.policy.dictionary(), file.today)?.facts();
+        let left = occasions(context, file, &child, facts).await?;
         let done = self.occasions.iter().filter(|own| left.iter().all(|it| it.code != own.code));
         self.done_by_sibling.extend(done.map(|it| (it.code.clone(), local_day(at))));
         Ok(())
@@ -209,13 +213,14 @@ pub(super) fn rules_with_occasion(policy: &Policy) -> impl Iterator<Item = (&Rul
 async fn occasions(
     context: &CouncilContext,
     file: &ChildFile<'_>,
-    sheet: Option<&Sheet<'_>>,
+    child: &Child,
+    facts: Facts,
 ) -> Result<Vec<WantedTask>, ServiceError> {
     let (policy, today) = (file.policy, file.today);
-    let can_apply = file.is_open() && rules_with_occasion(policy).next().is_some();
-    let Some(sheet) = sheet.filter(|_| can_apply) else { return Ok(Vec::new()) };
-    let child = sheet.child;
-    let asked = context.council.ask(today, sheet.facts());
+    if !file.is_open() || rules_with_occasion(policy).next().is_none() {
+        return Ok(Vec::new());
+    }
+    let asked = context.council.ask(today, facts);
     let facts = &asked.question.facts;
     let entered_on = local_day(entered_at(file.case));
     let from = facts.date(ProcessStep::TRACKED_FROM).or(entered_on.checked_sub_days(HISTORY));
@@ -283,7 +288,7 @@ fn is_due_from(rule: &Rule, occasion: NaiveDate, start: NaiveDate) -> bool {
 /// Whether the weekly list has the child as overdue. A closed case that is in doubt counts too, because its worker may have closed it.
 /// So does a sealed one, because a wrong code can look like an adoption.
 async fn is_overdue(context: &CouncilContext, file: &ChildFile<'_>) -> Result<bool, ServiceError> {
-    let (today, Some(child)) = (file.today, file.child) else { return Ok(false) };
+    let (today, Some(child)) = (file.today, file.child()) else { return Ok(false) };
     let sheet = child.open_work(file.policy.dictionary(), today)?;
     let is_in_doubt = sheet.care(today).doubt().is_some();
     let is_sealed = file.case.restriction(RestrictionCause::Adoption).is_some();

@@ -1,6 +1,8 @@
 //! Completes a task automatically when the child gets a record that shows it as done, and reopens the task if that record is removed.
 //! A rulebook links records to tasks with `completes`.
 
+use std::cell::LazyCell;
+
 use chrono::{Days, NaiveDate};
 use permanence_cases::facts::child::Child;
 use permanence_core::FactName;
@@ -26,13 +28,20 @@ const EARLY_REVIEW: Days = Days::new(42);
 /// The records of a child, each with its booking.
 type Records = [(Option<BookingId>, Record)];
 
+/// The records are built only for a child with a task that one of them could complete.
+type LazyRecords<'a> = LazyCell<
+    Vec<(Option<BookingId>, Record)>,
+    Box<dyn FnOnce() -> Vec<(Option<BookingId>, Record)> + 'a>,
+>;
+
 /// Adds to the plan each task that a record completes, or that has lost its completing record.
 pub(super) fn follow(file: &ChildFile<'_>, plan: &mut Plan) {
-    let records = file.child.map(Child::records).unwrap_or_default();
+    let records: LazyRecords<'_> =
+        LazyCell::new(Box::new(|| file.child().map(Child::records).unwrap_or_default()));
     plan.judge(|task, _| verdict(file, &records, task));
 }
 
-fn verdict(file: &ChildFile<'_>, records: &Records, task: &Task) -> Option<Verdict> {
+fn verdict(file: &ChildFile<'_>, records: &LazyRecords<'_>, task: &Task) -> Option<Verdict> {
     let done_by = match task.closer() {
         None => None,
         Some(Closer::Record(kind)) if !was_done_with_sibling(task) => Some(kind),

@@ -5,6 +5,7 @@ use std::collections::HashMap;
 
 use chrono::NaiveDate;
 use permanence_cases::facts::child::Child;
+use permanence_cases::facts::prepared::PreparedChild;
 use permanence_cases::imported::Unsettled;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_cases::retention::sealing::SealNeed;
@@ -32,7 +33,7 @@ pub(super) struct ChildFile<'a> {
     pub(super) stored: &'a [Task],
     /// The child's full records.
     /// They are loaded only if the case is restricted, or the rulebook can start or complete one of the child's tasks.
-    pub(super) child: Option<&'a Child>,
+    pub(super) prepared: Option<&'a PreparedChild>,
     pub(super) seal_need: Option<SealNeed>,
     /// The sittings, decisions, people and access restrictions to which the child's records refer.
     pub(super) panel: &'a PanelFile,
@@ -48,6 +49,10 @@ pub(super) struct ChildFile<'a> {
 }
 
 impl ChildFile<'_> {
+    pub(super) fn child(&self) -> Option<&Child> {
+        self.prepared.map(|it| &it.child)
+    }
+
     pub(super) fn is_open(&self) -> bool {
         self.case.status == CaseStatus::Open
     }
@@ -101,7 +106,7 @@ impl ChildFile<'_> {
         booking: &'a Booking,
         tasks: &'a [Task],
     ) -> PostponedRequest<'a> {
-        let Self { bookings, child, diary, policy, .. } = *self;
-        PostponedRequest { booking, bookings, tasks, child, diary, policy }
+        let Self { bookings, diary, policy, .. } = *self;
+        PostponedRequest { booking, bookings, tasks, child: self.child(), diary, policy }
     }
 }

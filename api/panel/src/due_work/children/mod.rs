@@ -17,6 +17,7 @@ use file::ChildFile;
 use futures_util::future::LocalBoxFuture;
 use kinds::KINDS;
 use page::ChildBatch;
+use permanence_cases::facts::prepared::PreparedChild;
 use permanence_cases::retention::sealing::{SealNeed, seal};
 use permanence_service::audit::kinds::Cache;
 use permanence_service::{CouncilContext, ServiceError};
@@ -60,6 +61,28 @@ pub(super) async fn update_tasks(
     Ok(changed)
 }
 
+/// Caches those of these children as settled whose tasks need no change. It writes nothing.
+pub(super) async fn note_settled(
+    context: &CouncilContext,
+    memory: &PerCase<'_, ()>,
+    prepared: Vec<PreparedChild>,
+) -> Result<(), ServiceError> {
+    let mut ids = memory.missing_among(prepared.iter().map(|it| it.child.case.id).collect());
+    if ids.is_empty() {
+        return Ok(());
+    }
+    let page = ChildBatch::load(context, &ids, prepared).await?;
+    for file in page.files() {
+        let (id, awaits_seal) = (file.case.id, file.seal_need == Some(SealNeed::Due));
+        let (plan, depends_on_users) = plan_of(context, file).await?;
+        if awaits_seal || depends_on_users || !plan.changes().is_empty() {
+            ids.retain(|other| *other != id);
+        }
+    }
+    memory.keep(ids.into_iter().map(|id| (id, ())));
+    Ok(())
+}
+
 async fn update_each(
     context: &CouncilContext,
     ids: &[CaseId],
@@ -82,7 +105,7 @@ fn update_page<'a>(
     ids: &'a [CaseId],
 ) -> LocalBoxFuture<'a, Result<Vec<(CaseId, bool)>, ServiceError>> {
     Box::pin(async move {
-        let (page, mut changed) = (ChildBatch::load(context, ids).await?, Vec::new());
+        let (page, mut changed) = (ChildBatch::load(context, ids, Vec::new()).await?, Vec::new());
         for mut file in page.files() {
             let id = file.case.id;
             if file.seal_need.take_if(|it| *it == SealNeed::Due).is_some() {
@@ -97,9 +120,7 @@ fn update_page<'a>(
                     other => other?,
                 }
             }
-            file.answers = Box::pin(PolicyAnswers::ask(context, &file)).await?;
-            let mut plan = engine::plan(file.stored.iter().cloned(), context.services.now());
-            let depends_on_users = decide(&file, &mut plan);
+            let (plan, depends_on_users) = plan_of(context, file).await?;
             let changes = plan.changes();
             if !changes.is_empty() || depends_on_users {
                 changed.push((id, !changes.is_empty()));
@@ -108,6 +129,17 @@ fn update_page<'a>(
         }
         Ok(changed)
     })
+}
+
+/// Asks the policy about a child, and plans their tasks. Also returns the result of [`decide`].
+async fn plan_of(
+    context: &CouncilContext,
+    mut file: ChildFile<'_>,
+) -> Result<(Plan, bool), ServiceError> {
+    file.answers = Box::pin(PolicyAnswers::ask(context, &file)).await?;
+    let mut plan = engine::plan(file.stored.iter().cloned(), context.services.now());
+    let depends_on_users = decide(&file, &mut plan);
+    Ok((plan, depends_on_users))
 }
 
 /// Plans the tasks of one child, one kind after the other.

@@ -4,7 +4,8 @@
 use std::collections::HashMap;
 
 use chrono::NaiveDate;
-use permanence_cases::facts::child::{Child, children_load};
+use permanence_cases::facts::child::children_load;
+use permanence_cases::facts::prepared::PreparedChild;
 use permanence_cases::imported::Unsettled;
 use permanence_cases::record::{Case, CaseStatus};
 use permanence_cases::retention::sealing::{SealNeed, seal_needs};
@@ -39,7 +40,7 @@ pub(super) struct ChildBatch<'a> {
     today: NaiveDate,
     policy: &'a Policy,
     panel: PanelFile,
-    children: HashMap<CaseId, Child>,
+    children: HashMap<CaseId, PreparedChild>,
     seal_needs: HashMap<CaseId, SealNeed>,
     diary: SittingDates,
     roles_used: HashMap<String, Vec<Role>>,
@@ -50,9 +51,11 @@ pub(super) struct ChildBatch<'a> {
 type LeftByMove = HashMap<CaseId, Vec<(CasePerson, NaiveDate)>>;
 
 impl<'a> ChildBatch<'a> {
+    /// Loads the records of these cases, apart from those of the `prepared` children.
     pub(super) async fn load(
         context: &'a CouncilContext,
         ids: &[CaseId],
+        prepared: Vec<PreparedChild>,
     ) -> Result<Self, ServiceError> {
         let (today, now) = (context.services.today(), context.services.now());
         let (policy, file) = (context.policy(today)?, PanelFile::of_cases(ids.iter().copied()));
@@ -92,7 +95,15 @@ impl<'a> ChildBatch<'a> {
         parts.extend(recommends.then_some(FilePart::Recommendations));
         let claims = FilePart::Claims(context.services.today());
         let needs_facts = |case: &&Case| needs_facts(policy, &panel, case, plans_all);
-        let needed: Vec<Case> = panel.cases.values().filter(needs_facts).cloned().collect();
+        let mut prepared: HashMap<CaseId, PreparedChild> =
+            prepared.into_iter().map(|it| (it.child.case.id, it)).collect();
+        let (mut children, mut needed) = (HashMap::new(), Vec::new());
+        for case in panel.cases.values().filter(needs_facts) {
+            match prepared.remove(&case.id) {
+                Some(child) => drop(children.insert(case.id, child)),
+                None => needed.push(case.clone()),
+            }
+        }
         let second = context.work().list(async move |conn, caller| {
             let council = &caller.council;
             let mut panel = panel.for_cases(ids).load(conn, council, parts).await?;
@@ -112,8 +123,8 @@ impl<'a> ChildBatch<'a> {
             }
             Ok::<_, StoreError>((panel, used, children))
         });
-        let (panel, roles_used, children) = second.await?;
-        let children = children.into_iter().map(|child| (child.case.id, child)).collect();
+        let (panel, roles_used, loaded) = second.await?;
+        children.extend(loaded.into_iter().map(|child| (child.case.id, child.into())));
         let waiting = panel.cases.keys().copied().filter(|id| waits(policy, &panel, *id));
         let diary = SittingDates::load(context, &panel, waiting).await?;
         Ok(Self {
@@ -136,7 +147,7 @@ impl<'a> ChildBatch<'a> {
             case,
             bookings: self.panel.bookings(case.id),
             stored: self.panel.tasks(case.id),
-            child: self.children.get(&case.id),
+            prepared: self.children.get(&case.id),
             seal_need: self.seal_needs.get(&case.id).copied(),
             panel: &self.panel,
             diary: &self.diary,

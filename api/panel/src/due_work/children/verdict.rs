@@ -203,7 +203,7 @@ fn span(file: &ChildFile<'_>, task: &Task) -> Option<(Option<Scope>, NaiveDate)>
     if task.kind != FollowUpKind::Action {
         return Some((Some(Scope::Child), on));
     }
-    let mut decisions = file.child?.records_of(RecordKind::Decision);
+    let mut decisions = file.child()?.records_of(RecordKind::Decision);
     let outside_panel = decisions.find(|it| it.booking_id.is_none() && it.record.date == on);
     let scope = match booking {
         Some(booking) => dictionary.scope(Scoped::Requests, booking.request_type.as_str()),

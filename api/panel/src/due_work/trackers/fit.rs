@@ -5,10 +5,12 @@
 
 use chrono::NaiveDate;
 use permanence_cases::facts::child::Child;
+use permanence_cases::facts::prepared::PreparedChild;
 use permanence_cases::imported::IMPORT_UNDONE;
 use permanence_cases::record::{Case, CaseStatus};
-use permanence_core::Code;
+use permanence_core::facts::Dictionary;
 use permanence_core::rulebook::{FittingSection, Tracker};
+use permanence_core::{Code, Facts};
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{CaseId, TrackerEntryId};
 
@@ -62,11 +64,13 @@ impl TrackerAssessment {
 
     pub(super) fn of_child(
         context: &CouncilContext,
-        child: &Child,
+        prepared: &PreparedChild,
         entries: Vec<TrackerEntry>,
     ) -> Result<Self, ServiceError> {
+        let child = &prepared.child;
         let (mut assessed, today) = (Self::new(child.case.id, entries), context.services.today());
-        assessed.fit.sections = fitting_on(context, child, today)?;
+        assessed.fit.sections =
+            fitting_with(context, child, today, |it| prepared.facts(it, today))?;
         let trackers = &context.policy(today)?.rulebook.trackers;
         for tracker in trackers.iter().filter(|it| it.conditions().next().is_some()) {
             assessed.follow(context, child, tracker)?;
@@ -179,11 +183,20 @@ fn fitting_on(
     child: &Child,
     day: NaiveDate,
 ) -> Result<Vec<FittingSection>, ServiceError> {
+    fitting_with(context, child, day, |dictionary| child.facts(dictionary, day))
+}
+
+fn fitting_with(
+    context: &CouncilContext,
+    child: &Child,
+    day: NaiveDate,
+    facts: impl FnOnce(&Dictionary) -> Result<Facts, ServiceError>,
+) -> Result<Vec<FittingSection>, ServiceError> {
     if child.is_stated_carer() {
         return Ok(Vec::new());
     }
     let policy = context.policy(context.services.today())?;
-    let facts = child.facts(policy.dictionary(), day)?;
+    let facts = facts(policy.dictionary())?;
     Ok(policy.fitting_sections(&context.council.ask(day, facts).question))
 }
 

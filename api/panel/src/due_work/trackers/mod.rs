@@ -8,6 +8,7 @@ mod fit;
 use std::collections::HashMap;
 
 use permanence_cases::facts::child::children_load;
+use permanence_cases::facts::prepared::PreparedChild;
 use permanence_cases::record::CaseStatus;
 use permanence_cases::store::{case_list_by_ids, case_lock_in_txn};
 use permanence_service::audit::kinds::Cache;
@@ -65,6 +66,34 @@ pub(super) async fn update_changed(context: &CouncilContext) -> Result<(), Servi
     Ok(())
 }
 
+/// Caches the fit of those of these children whose cases are open and whose entries need no change. It writes nothing, and
+/// gives the children back.
+pub(super) async fn note_settled(
+    context: &CouncilContext,
+    memory: &PerCase<'_, TrackerFit>,
+    prepared: Vec<PreparedChild>,
+) -> Result<Vec<PreparedChild>, ServiceError> {
+    let open = prepared.iter().map(|it| &it.child.case).filter(|it| it.status == CaseStatus::Open);
+    let ids = memory.missing_among(open.map(|it| it.id).collect());
+    let read = context.work().list(async move |conn, caller| {
+        tracker_entries_of_cases(conn, &caller.council, &ids).await.map(|entries| (entries, ids))
+    });
+    let (entries, ids) = read.await?;
+    let compute = context.off_the_async_threads(move |context| {
+        let mut entries = by_case(entries.into_iter().map(|it| (it.case_id, it)));
+        let mut fits = Vec::new();
+        for child in prepared.iter().filter(|it| ids.contains(&it.child.case.id)) {
+            let own = entries.remove(&child.child.case.id).unwrap_or_default();
+            let assessed = TrackerAssessment::of_child(context, child, own)?;
+            fits.extend((!assessed.has_changes()).then_some((assessed.case_id, assessed.fit)));
+        }
+        Ok((fits, prepared))
+    });
+    let (fits, prepared) = compute.await?;
+    memory.keep(fits);
+    Ok(prepared)
+}
+
 /// Updates the entries of these cases, and returns the sections that each child fits.
 async fn update(
     context: &CouncilContext,
@@ -113,8 +142,9 @@ async fn assess(
         let mut entries = by_case(entries.into_iter().map(|it| (it.case_id, it)));
         let mut own = |id: CaseId| entries.remove(&id).unwrap_or_default();
         let mut all = Vec::new();
-        for child in &children {
-            all.push(TrackerAssessment::of_child(context, child, own(child.case.id))?);
+        for child in children {
+            let entries = own(child.case.id);
+            all.push(TrackerAssessment::of_child(context, &child.into(), entries)?);
         }
         for case in &closed {
             all.push(TrackerAssessment::of_closed(context, case, own(case.id)));

@@ -2,6 +2,7 @@
 
 mod fresh;
 mod memory_limit;
+mod shared;
 mod work;
 
 use permanence_api::auth::Role;

@@ -24,7 +24,7 @@ pub(in crate::due_work::children) fn has_signatures(policy: &Policy) -> bool {
 
 /// One task for each post whose signature is awaited. A post that has to sign several reports gets them one after the other.
 fn wanted(file: &ChildFile<'_>, _: &[Task]) -> Vec<WantedTask> {
-    let child = file.child.filter(|_| file.is_open());
+    let child = file.child().filter(|_| file.is_open());
     let reports = child.into_iter().flat_map(|it| it.current_reports(file.today));
     reports.unique_by(|it| it.awaits.clone()).filter_map(|it| task(file, &it)).collect()
 }
@@ -45,6 +45,6 @@ fn task(file: &ChildFile<'_>, report: &CurrentReport) -> Option<WantedTask> {
 /// The completion of a task whose signature was given.
 pub(in crate::due_work::children) fn signed(file: &ChildFile<'_>, task: &Task) -> Option<Verdict> {
     let id = task.details.other.get(REPORT_ID).filter(|_| task.code == *SIGN_REPORT)?;
-    let on = file.child?.signed_on(id.as_str()?, task.responsible_role.as_ref()?)?;
+    let on = file.child()?.signed_on(id.as_str()?, task.responsible_role.as_ref()?)?;
     Some(Verdict::Complete { on, by: SERVER.to_owned() })
 }
