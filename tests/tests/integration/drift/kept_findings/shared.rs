@@ -63,14 +63,11 @@ on_both_databases!(
 
 /// Each task by its child's reference, its code, its due date and its status.
 async fn tasks(app: &TestApp) -> Vec<String> {
-    let (all, cases) =
-        (head(app).all("/tasks?limit=200").await, head(app).all("/cases?limit=200").await);
-    let reference = |task: &Value| {
-        cases.iter().find(|it| it["id"] == task["caseId"]).map(|it| &it["reference"])
+    let line = |it: &Value| {
+        let task = &it["followUp"];
+        json!([it["reference"], task["code"], task["dueOn"], task["status"]]).to_string()
     };
-    let line =
-        |it: &Value| json!([reference(it), it["code"], it["dueOn"], it["status"]]).to_string();
-    let mut all: Vec<String> = all.iter().map(line).collect();
+    let mut all: Vec<String> = head(app).all("/tasks?limit=200").await.iter().map(line).collect();
     all.sort();
     all
 }

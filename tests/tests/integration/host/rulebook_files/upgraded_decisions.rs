@@ -60,9 +60,11 @@ on_both_databases!(
         drop(server);
 
         let kind = if database.is_postgres() { "postgres" } else { "sqlite" };
-        let folder = root.join(format!("../migrations/{kind}/2026-12-31-000030_loans_and_cover"));
-        for file in ["down.sql", "up.sql"] {
-            database.run(&fs::read_to_string(folder.join(file)).unwrap()).await;
+        // The later migration has an index on a column that the earlier one adds.
+        let (cover, index) = ("000030_loans_and_cover", "000036_indexes_for_access");
+        for (name, way) in [(index, "down"), (cover, "down"), (cover, "up"), (index, "up")] {
+            let file = root.join(format!("../migrations/{kind}/2026-12-31-{name}/{way}.sql"));
+            database.run(&fs::read_to_string(file).unwrap()).await;
         }
         let server = on("2026-05-05");
         assert!(!is_overdue(&server).await);
