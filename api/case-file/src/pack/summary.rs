@@ -8,6 +8,7 @@ use permanence_cases::facts::sheet::Sheet;
 use permanence_core::Finding;
 use permanence_core::care::{CodedValue as _, LegalStatus, Placement};
 use permanence_core::care::{FactSource, Plan};
+use permanence_core::contract::fact;
 use permanence_core::evaluation::Severity;
 use permanence_core::rulebook::Policy;
 use permanence_drift::weekly::picture::picture;
@@ -82,7 +83,7 @@ impl Summary<'_> {
 
 /// The carers whom the case names, unless the child has moved since.
 fn carers(facts: &Sheet<'_>) -> Option<String> {
-    let placed_on = facts.day("placement_started_on");
+    let placed_on = facts.day(fact::PLACEMENT_STARTED_ON);
     let named = in_role(&facts.child.case, "foster_carer", facts.as_of).into_iter();
     let names: Vec<String> =
         named.filter(|it| !it.is_former_carer(placed_on)).filter_map(|it| it.name).collect();

@@ -82,7 +82,7 @@ impl Sheet<'_> {
         let bounds: Vec<&str> = bounds.map(|(name, _)| name.as_str()).collect();
         all.add(fact::LOWER_BOUNDS, (!bounds.is_empty()).then(|| names(bounds)));
         let source = |(to, facts): (NaiveDate, _)| {
-            CareValue::Record(vec![("known_to", to.into()), (fact::FACTS, names(facts))])
+            CareValue::Record(vec![(fact::KNOWN_TO, to.into()), (fact::FACTS, names(facts))])
         };
         let sources: CareValue =
             std::mem::take(&mut all.known_to).into_iter().map(source).collect();

@@ -14,6 +14,7 @@ use crate::syncs::is_quiet;
 
 /// About when the second review is due, and with it the plan.
 const PLAN_DUE: Months = Months::new(4);
+const LAST_REVIEW_OF_BREAKS: &str = "short_breaks_reviewed_on";
 const SINGLE_ASSESSMENT: &str = "single_assessment_completed_on";
 
 impl Sheet<'_> {
@@ -69,7 +70,7 @@ impl Sheet<'_> {
         match self.complete.reviews {
             Some(reviews) if reviews.source != Source::Files => reviews.to,
             files => (files.and_then(|it| it.to).max(last_on_record()))
-                .or_else(|| self.day("short_breaks_reviewed_on")),
+                .or_else(|| self.day(LAST_REVIEW_OF_BREAKS)),
         }
     }
 

@@ -20,7 +20,7 @@ use permanence_cases::facts::child::{Child, child_load, children_as_stored};
 use permanence_cases::merged::merged_into;
 use permanence_cases::store::case_list_by_ids;
 use permanence_core::weekly::Window;
-use permanence_panel::due_work::shared::with_prepared;
+use permanence_panel::due_work::prepared::with_prepared;
 use permanence_service::kept::Lock;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::CaseId;

@@ -2,7 +2,7 @@
 
 mod fresh;
 mod memory_limit;
-mod shared;
+mod reads;
 mod work;
 
 use permanence_api::auth::Role;

@@ -10,7 +10,9 @@ use permanence_service::{CouncilContext, ServiceError};
 
 use super::memory::PerCase;
 use super::trackers::TrackerFit;
-use super::{LOG_TARGET, children, trackers};
+use super::{children, trackers};
+
+const LOG_TARGET: &str = "permanence_api::panel::tasks::settle";
 
 /// Runs `prepare`, which reads some children and derives their facts for `today`, and returns its own result.
 ///
