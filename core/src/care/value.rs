@@ -74,19 +74,19 @@ impl CareValue {
         }
     }
 
-    /// The code or text, unless it has the form of a day.
+    /// The code. It is `None` for a day, so use [`Self::to_text`] for any other text.
     #[must_use]
-    pub fn as_str(&self) -> Option<&str> {
+    pub fn as_code(&self) -> Option<&str> {
         match self {
             Self::Text(text) => Some(text),
             _ => None,
         }
     }
 
-    /// The text of an identifier, which may happen to have the form of a day.
+    /// A code, a text or a day, as it was written.
     #[must_use]
-    pub fn identifier(&self) -> Option<String> {
-        self.as_str().map(str::to_owned).or_else(|| Some(self.day()?.to_string()))
+    pub fn to_text(&self) -> Option<String> {
+        self.as_code().map(str::to_owned).or_else(|| Some(self.day()?.to_string()))
     }
 
     /// The entries of a list.
@@ -223,7 +223,7 @@ impl PartialEq<bool> for CareValue {
 
 impl PartialEq<str> for CareValue {
     fn eq(&self, other: &str) -> bool {
-        self.as_str() == Some(other)
+        self.as_code() == Some(other)
     }
 }
 

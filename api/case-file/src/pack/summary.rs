@@ -98,7 +98,7 @@ fn lines<'a>(values: impl IntoIterator<Item = (&'a str, Option<String>)>) -> Str
 
 fn fact_lines(policy: &Policy, facts: &Sheet<'_>, wanted: &[(&str, &str)]) -> String {
     let value = |name: &str| {
-        let text = facts.value(name)?.as_str()?;
+        let text = &facts.value(name)?.to_text()?;
         Some(text.parse::<NaiveDate>().map_or_else(|_| label(policy, text), date_text))
     };
     lines(wanted.iter().map(|(name, title)| (*title, value(name))))

@@ -96,11 +96,11 @@ impl Sheet<'_> {
     /// a placement ends the duty to plan, so a mistyped placement code must be reported.
     fn lacks_decision_for_adoption(&self) -> bool {
         let is = |name: &str, codes: &[&str]| {
-            self.value(name).and_then(CareValue::as_str).is_some_and(|it| codes.contains(&it))
+            self.value(name).and_then(CareValue::as_code).is_some_and(|it| codes.contains(&it))
         };
         let days = [fact::SHOBPA_DECISION_ON, fact::MATCHED_ON, "adoption_consent_on"];
         is(fact::PLACEMENT_TYPE, &["adoptive_placement"])
-            && self.value("legal_status").and_then(CareValue::as_str).is_some()
+            && self.value("legal_status").and_then(CareValue::as_code).is_some()
             && !is("legal_status", &["placement_order", "freeing_order"])
             && !is(fact::OPTION, &["adoption", "early_permanence", "fostering_for_adoption"])
             && days.iter().all(|name| self.day(name).is_none())

@@ -191,7 +191,7 @@ impl Sheet<'_> {
     /// of an option, as it does in an imported list.
     fn plan_facts(&self) -> SettledFacts {
         let mut facts = self.timeline.plan_facts();
-        let option = facts.get(fact::OPTION).and_then(|it| it.sourced.value.as_str());
+        let option = facts.get(fact::OPTION).and_then(|it| it.sourced.value.as_code());
         if let Some(reading) =
             option.and_then(|it| without_option(it, self.dictionary.vocabulary()))
             && let Some(mut given) = facts.remove(fact::OPTION)

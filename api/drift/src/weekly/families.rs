@@ -41,7 +41,7 @@ impl SiblingLinks {
         Self {
             group: sheet
                 .value("sibling_group_id")
-                .and_then(|it| Some(it.identifier()?.to_uppercase())),
+                .and_then(|it| Some(it.to_text()?.to_uppercase())),
             people: events
                 .filter_map(|it| {
                     Some((it.id.untyped(), it.details.get("person")?.as_str()?.to_owned()))

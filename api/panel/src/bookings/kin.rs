@@ -30,12 +30,10 @@ struct SiblingLinks<'a> {
 impl<'a> SiblingLinks<'a> {
     fn of(child: &'a Child, policy: &Policy, on: NaiveDate, hides: impl Fn(AnyId) -> bool) -> Self {
         let sheet = child.sheet(policy.dictionary(), on).ok();
-        let group = sheet.as_ref().and_then(|it| it.value(fact::SIBLING_GROUP_ID)?.identifier());
+        let group = sheet.as_ref().and_then(|it| it.value(fact::SIBLING_GROUP_ID)?.to_text());
         let is_from_tables = sheet.as_ref().is_some_and(|sheet| {
             let listed = sheet.settled.get(fact::SIBLING_GROUP_ID);
-            listed.is_some_and(|it| {
-                it.by == FactSource::Ssd && it.sourced.value.identifier() == group
-            })
+            listed.is_some_and(|it| it.by == FactSource::Ssd && it.sourced.value.to_text() == group)
         });
         let events = child.events.iter().filter(|it| it.kind == CareEventKind::Sibling.as_str());
         let events = events.filter(|it| !hides(it.id.untyped()));

@@ -84,7 +84,7 @@ impl Timeline {
                 (time.started_on, time.may_be_earlier) = (on, false);
             }
         }
-        let group = group_of(sourced(fact::PLACEMENT_TYPE).and_then(|it| it.value.as_str()));
+        let group = group_of(sourced(fact::PLACEMENT_TYPE).and_then(|it| it.value.as_code()));
         // The list of adoptions (Annex A list 10) still has the day of a placement after the placement has ended.
         let with_adopters = (accounts.iter())
             .filter_map(|it| it.facts.get(fact::PLACED_FOR_ADOPTION_ON)?.value.day())

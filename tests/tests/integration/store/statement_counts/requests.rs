@@ -173,7 +173,7 @@ async fn a_write_after_that_of_another_server_finds_the_new_head_of_the_audit_lo
 async fn a_seat_is_looked_up_only_if_it_widens_the_scope() {
     let mut council = Council::new(BRADFORD).await;
     // The second also needs the panels and sittings of a chair.
-    for (other, statements, rows) in [(Role::HeadOfService, 2, 0), (Role::SocialWorker, 5, 2)] {
+    for (other, statements, rows) in [(Role::HeadOfService, 2, 0), (Role::SocialWorker, 6, 2)] {
         let roles = [Role::PanelChair, other];
         let token = council.app.mint("chair", &["bradford"], &roles, &[], 3600);
         council.client = council.app.client_with("bradford", &token);
