@@ -116,6 +116,9 @@ async fn work(writer: &mut Writer<'_>) {
             ended => ended,
         };
     }
+    if ended.is_err() {
+        writer.log_protections().await;
+    }
     match ended {
         Ok(()) => {
             tracing::info!(target: LOG_TARGET, import = %id, council = %writer.council, "import finished")

@@ -26,6 +26,9 @@ use crate::store_work::import_touch_in_txn;
 const MAX_CHILDREN: usize = 500;
 /// Number of new cases after which statistics are collected; then at four times as many, and so on.
 const FIRST_STATISTICS: u32 = 100;
+/// Writing the destruction log reads all protections of the council. Between two writes, an import works this many times as
+/// long as the first of them took.
+const WORK_PER_LOGGING: u32 = 10;
 /// Number of issues removed in one transaction.
 const REMOVED_AT_ONCE: i64 = 2_000;
 
@@ -47,6 +50,9 @@ pub(crate) struct Writer<'a> {
     pub(crate) gives_first_day: bool,
     places: IssuePositions,
     statistics_at: u32,
+    /// Whether the import has changed a restriction that the destruction log lacks.
+    has_unlogged: bool,
+    next_logging: Instant,
 }
 
 impl<'a> Writer<'a> {
@@ -67,6 +73,8 @@ impl<'a> Writer<'a> {
             gives_first_day: true,
             unnamed: HashSet::new(),
             statistics_at: FIRST_STATISTICS,
+            has_unlogged: false,
+            next_logging: Instant::now(),
             import,
         }
     }
@@ -145,14 +153,25 @@ impl<'a> Writer<'a> {
             Ok(Some((import, begun, is_protected)))
         });
         let (import, begun, is_protected) = outcome.await?.ok_or(EarlyEnd::TakenOver)?;
-        if is_protected {
-            log_changes(self.services, &self.council).await;
-        }
-        self.gives_first_day &= first_day.is_none();
         self.pace.learn(count, begun.elapsed());
+        self.gives_first_day &= first_day.is_none();
         self.import.version = import.version;
         self.progress = progress;
+        self.has_unlogged |= is_protected;
+        let now = Instant::now();
+        if self.has_unlogged && now >= self.next_logging {
+            self.log_protections().await;
+            self.has_unlogged = false;
+            self.next_logging = Instant::now() + now.elapsed() * WORK_PER_LOGGING;
+        }
         Ok(())
+    }
+
+    /// Adds the import's latest restrictions to the destruction log.
+    pub(crate) async fn log_protections(&self) {
+        if self.has_unlogged {
+            log_changes(self.services, &self.council).await;
+        }
     }
 
     pub(crate) const fn stores_nothing(&self) -> bool {
@@ -202,6 +221,7 @@ impl<'a> Writer<'a> {
 
     /// Stores the final state of the import.
     pub(crate) async fn close(&self, mut import: Import) -> Result<(), EarlyEnd> {
+        self.log_protections().await;
         let work = self.services.work(&self.caller());
         import.progress = self.progress.finished(import.status == ImportStatus::Succeeded);
         import.updated_at = permanence_store::clock::Clock::System.now();

@@ -104,6 +104,21 @@ on_both_databases!(
 );
 
 #[tokio::test]
+async fn the_seals_of_every_batch_are_logged_when_an_import_has_finished() {
+    let (home, database) = (tempfile::tempdir().unwrap(), TestDatabase::empty_sqlite());
+    let server = start(home.path(), &database, NOW);
+    let row = |n: usize| format!("A{n:03},10/01/2024,S,E1,N1,A3,PR1,10/02/2026,E11\n");
+    let rows: String = (0..80).map(row).collect();
+    let episodes = format!("CHILD,DECOM,RNE,LS,CIN,PLACE,PLACE_PROVIDER,DEC,REC\n{rows}");
+    let files = json!([{ "name": "episodes.csv", "content": episodes }]);
+    server.client("derby", CLIENT).import_files(files).await;
+    let log = std::fs::read_to_string(home.path().join("log/derby.destruction.jsonl")).unwrap();
+    let sealed = server.client("derby", HEAD).all("/restricted-cases").await;
+    assert_eq!(sealed.len(), 80);
+    assert!(sealed.iter().all(|it| log.contains(&text(&it["caseId"]))));
+}
+
+#[tokio::test]
 async fn after_a_restore_no_list_lifts_what_a_person_has_restricted() {
     let (home, database) = (tempfile::tempdir().unwrap(), TestDatabase::empty_sqlite());
     let log = home.path().join("log");
