@@ -130,6 +130,9 @@ pub async fn list(
 ) -> Result<(Vec<(Case, Retention)>, Option<CaseCursor>), ServiceError> {
     let CaseQuestion { mut filter, sort, descending, mut after, limit } = question;
     let (settings, today) = (services.retention(&caller.council), services.today());
+    if wanted.due_on.is_some() && filter.status.is_empty() {
+        filter.status.push(CaseStatus::Closed);
+    }
     let found = services.work(caller).list(async move |conn, caller| {
         let (council, mut found) = (&caller.council, Vec::new());
         if let Some(reference) = &mut filter.reference

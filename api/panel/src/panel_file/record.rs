@@ -135,6 +135,12 @@ impl PanelFile {
         &self.case_ids
     }
 
+    /// Whether the file was last set to these cases and sittings, or to more.
+    pub(crate) fn is_for(&self, cases: &[CaseId], sittings: &[SittingId]) -> bool {
+        cases.iter().all(|id| self.case_ids.binary_search(id).is_ok())
+            && sittings.iter().all(|id| self.sitting_ids.binary_search(id).is_ok())
+    }
+
     pub(crate) fn bookings(&self, case: CaseId) -> &[Booking] {
         of(&self.bookings, case)
     }

@@ -192,7 +192,7 @@ async fn list_tasks(
     };
     let (found, next) = service::list_of(&context, options, filter, after, query.limit).await?;
     if let Some(owner) = &mut owner {
-        owner.load_cases(&context, found.iter().map(|it| &it.follow_up)).await?;
+        owner.load_batch(&context, &Vec::from_iter(found.iter().map(|it| &it.follow_up))).await?;
     }
     let (views, waiting) = TaskView::all(&context, &found, owner.as_ref(), grants_access).await?;
     // A ratification that only waits for its sitting is left off personal lists, because no one can act on it today.

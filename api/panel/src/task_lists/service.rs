@@ -153,7 +153,9 @@ async fn selected(
             next_batch(context, selection.clone(), after, limit.max(MIN_READ)).await?;
         found.retain(|it| selection.narrowing.admits(it, &context.caller.scope.hidden));
         if let Some(owner) = &mut owner {
-            owner.load_cases(context, found.iter().map(|it| &it.follow_up)).await?;
+            owner
+                .load_batch(context, &Vec::from_iter(found.iter().map(|it| &it.follow_up)))
+                .await?;
             found.retain(|it| owner.has(&it.follow_up, it.case.as_ref()));
         }
         tasks.extend(found);

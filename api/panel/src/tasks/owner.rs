@@ -47,32 +47,34 @@ pub(crate) struct TodoList<'a> {
 }
 
 impl<'a> Owner<'a> {
-    /// Loads the records for a list of tasks, except those of cases. Call [`Self::load_cases`] before asking about any task.
+    /// Loads the records for a list of tasks, except those of cases and sittings. Call [`Self::load_batch`] before asking about any task.
     pub(crate) async fn for_list(context: &'a CouncilContext) -> Result<Self, ServiceError> {
-        Self::load(context, PanelFile::default(), None).await
+        Self::load(context, PanelFile::default(), Vec::new()).await
     }
 
-    /// Makes sure that the records of these tasks' cases are loaded. Those of other cases may be dropped.
-    pub(crate) async fn load_cases(
+    /// Makes sure that the records of these tasks' cases and sittings are loaded. Those of other tasks may be dropped.
+    pub(crate) async fn load_batch(
         &mut self,
         context: &CouncilContext,
-        tasks: impl Iterator<Item = &Task>,
+        tasks: &[&Task],
     ) -> Result<(), ServiceError> {
-        let ids = distinct(tasks.filter_map(|it| it.case_id));
-        if ids.iter().all(|id| self.file.case_ids().binary_search(id).is_ok()) {
+        let ids = distinct(tasks.iter().filter_map(|it| it.case_id));
+        let needs_accounts = self.needs_accounts(context);
+        let sittings = if needs_accounts { sittings_of_chair(tasks) } else { Vec::new() };
+        if self.file.is_for(&ids, &sittings) {
             return Ok(());
         }
         let (file, today, now) = (take(&mut self.file), self.today, context.services.now());
         let read = context.work().list(async move |conn, caller| {
             let council = &caller.council;
-            let personal = cases_with_personal_tasks(conn, council, Some(&ids)).await?;
+            let personal = cases_with_personal_tasks(conn, council, &ids).await?;
             let file =
                 file.for_cases(personal).load(conn, council, [FilePart::Claims(today)]).await?;
             file.for_cases(ids).load(conn, council, [FilePart::Guards(now)]).await
         });
         self.file = read.await?;
-        if self.needs_accounts(context) {
-            self.accounts.without_administrator = self.without_administrator(context).await?;
+        if needs_accounts {
+            self.load_chairs(context, sittings).await?;
         }
         Ok(())
     }
@@ -83,10 +85,7 @@ impl<'a> Owner<'a> {
         tasks: &[&Task],
     ) -> Result<Self, ServiceError> {
         let file = PanelFile::of_cases(tasks.iter().filter_map(|it| it.case_id));
-        let of_chair =
-            tasks.iter().filter(|task| posts_of(task).any(|it| means_the_chair(it.as_str())));
-        let sittings = of_chair.filter_map(|it| it.sitting_id).collect();
-        Self::load(context, file, Some(sittings)).await
+        Self::load(context, file, sittings_of_chair(tasks)).await
     }
 
     /// Loads the records that decide, for every recorded person, which tasks about a case are theirs.
@@ -95,8 +94,10 @@ impl<'a> Owner<'a> {
         case: &Case,
         sitting: Option<SittingId>,
     ) -> Result<Self, ServiceError> {
-        let owner = Self::without_accounts(context, PanelFile::of_cases([case.id])).await?;
-        owner.with_accounts(context, Some(Vec::from_iter(sitting)), true).await
+        let mut owner = Self::without_accounts(context, PanelFile::of_cases([case.id])).await?;
+        owner.load_chairs(context, Vec::from_iter(sitting)).await?;
+        owner.load_users(context).await?;
+        Ok(owner)
     }
 
     /// Whether one task is the caller's.
@@ -134,19 +135,20 @@ impl<'a> Owner<'a> {
         Ok(Self { policy, today, me, file, accounts: Accounts::default() })
     }
 
-    /// Loads the records.
-    /// `sittings` are the sittings whose chair has one of the tasks; `None` for all whose chair has an open task.
+    /// Loads the records. `sittings` are those whose chair has one of the tasks.
     async fn load(
         context: &'a CouncilContext,
         file: PanelFile,
-        sittings: Option<Vec<SittingId>>,
+        sittings: Vec<SittingId>,
     ) -> Result<Self, ServiceError> {
-        let owner = Self::without_accounts(context, file).await?;
-        let is_administrator = owner.list().is_administrator();
-        match owner.needs_accounts(context) {
-            true => owner.with_accounts(context, sittings, is_administrator).await,
-            false => Ok(owner),
+        let mut owner = Self::without_accounts(context, file).await?;
+        if owner.needs_accounts(context) {
+            owner.load_chairs(context, sittings).await?;
         }
+        if owner.list().is_administrator() {
+            owner.load_users(context).await?;
+        }
+        Ok(owner)
     }
 
     /// Whether the caller's tasks can depend on other users, because the caller is an administrator or may chair.
@@ -335,6 +337,12 @@ impl TodoList<'_> {
         let chair = Chair::default();
         cover_for(assignee.reference.as_ref()?, self.setting(case, &chair)).map(str::to_owned)
     }
+}
+
+/// The sittings whose chair has one of these tasks.
+fn sittings_of_chair(tasks: &[&Task]) -> Vec<SittingId> {
+    let is_of_chair = |task: &&&Task| posts_of(task).any(|it| means_the_chair(it.as_str()));
+    distinct(tasks.iter().filter(is_of_chair).filter_map(|it| it.sitting_id))
 }
 
 /// The post that is responsible for a task, and the one that carries it out.

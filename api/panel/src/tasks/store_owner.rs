@@ -1,21 +1,20 @@
-//! Finds the cases and sittings whose records decide who owns an open task.
+//! Finds the cases whose records decide who owns an open task.
 
 use diesel::prelude::*;
 use permanence_core::CouncilCode;
 use permanence_core::contract::code::{PANEL_ADMINISTRATOR, SOCIAL_WORKER};
-use permanence_store::ids::{CaseId, SittingId};
+use permanence_store::ids::CaseId;
 use permanence_store::schema::follow_ups;
-use permanence_store::{Conn, StoreError, load, of_cases};
+use permanence_store::{Conn, StoreError, of_cases};
 
 use super::record::{FollowUpKind, TASKS, TaskState};
 
-/// The cases with an open task whose owner depends on who has access.
+/// Those of these cases with an open task whose owner depends on who has access.
 /// Such a task is assigned to a person, or is for a post other than social worker and administrator.
-/// With `only`, no other cases are looked at.
 pub(super) async fn cases_with_personal_tasks(
     conn: &mut Conn,
     council: &CouncilCode,
-    only: Option<&[CaseId]>,
+    ids: &[CaseId],
 ) -> Result<Vec<CaseId>, StoreError> {
     use follow_ups::dsl;
     let open = || {
@@ -30,24 +29,5 @@ pub(super) async fn cases_with_personal_tasks(
             .select(dsl::case_id.assume_not_null())
             .distinct()
     };
-    match only {
-        Some(ids) => Ok(of_cases!(conn, council, ids, follow_ups, open())),
-        None => load!(conn, open().filter(dsl::council.eq(council.as_str()))),
-    }
-}
-
-/// The sittings with an open task for one of these posts.
-pub(super) async fn sittings_with_tasks_for(
-    conn: &mut Conn,
-    council: &CouncilCode,
-    posts: &[&str],
-) -> Result<Vec<SittingId>, StoreError> {
-    use follow_ups::dsl;
-    let open = dsl::follow_ups
-        .filter(dsl::council.eq(council.as_str()))
-        .filter(dsl::kind.eq_any(TASKS.map(FollowUpKind::as_str)))
-        .filter(dsl::status.eq(TaskState::Open.as_str()))
-        .filter(dsl::responsible_role.eq_any(posts))
-        .filter(dsl::sitting_id.is_not_null());
-    load!(conn, open.select(dsl::sitting_id.assume_not_null()).distinct())
+    Ok(of_cases!(conn, council, ids, follow_ups, open()))
 }

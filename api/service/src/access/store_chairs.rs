@@ -17,7 +17,7 @@ use permanence_store::ids::{AnyId, BookingId, CaseId, SittingId};
 use permanence_store::of_cases::{CASES, distinct};
 use permanence_store::schema::{attendance, bookings, cases, decisions, panel_members, sittings};
 use permanence_store::{
-    Conn, Document, Filters as _, Moment, Row as _, StoreError, load, load_together,
+    Conn, Document, Filters as _, Moment, Row as _, StoreError, load, load_together, of_cases,
 };
 
 use super::chairs::{Business, CHAIRING_LASTS, ChairPosts, Chairs};
@@ -38,21 +38,22 @@ type BookedRow = (BookingId, Option<AnyId>, SittingId, CaseId, String);
 #[derive(Debug, Clone, Copy)]
 pub enum BusinessOf<'a> {
     Person(&'a str),
-    Cases(&'a [CaseId]),
+    /// The business that concerns these cases and sittings. That of other sittings may be missing.
+    Records(&'a [CaseId], &'a [SittingId]),
 }
 
 impl<'a> BusinessOf<'a> {
     const fn person(self) -> Option<&'a str> {
         match self {
             Self::Person(person) => Some(person),
-            Self::Cases(_) => None,
+            Self::Records(..) => None,
         }
     }
 
     fn is_on(self, agenda: &[BookedRow]) -> bool {
         match self {
             Self::Person(_) => true,
-            Self::Cases(ids) => agenda.iter().any(|it| ids.contains(&it.3)),
+            Self::Records(ids, _) => agenda.iter().any(|it| ids.contains(&it.3)),
         }
     }
 }
@@ -92,8 +93,15 @@ pub fn chairs<'a>(
         });
         let mut all = Chairs { panels: in_office.collect(), ..Chairs::default() };
         let has_chair = |it: &SittingRow| all.panels.iter().any(|one| one.of == it.1);
-        let held: Vec<&SittingRow> =
+        let mut held: Vec<&SittingRow> =
             held.iter().filter(|it| is_live(it) || has_chair(it)).collect();
+        if let BusinessOf::Records(ids, named) = wanted {
+            let own = bookings::table.select(bookings::sitting_id);
+            let mut hearing: Vec<SittingId> = of_cases!(conn, council, ids, bookings, own);
+            let adjourned = moved.iter().filter(|it| ids.contains(&it.3)).flat_map(adjourned_at);
+            hearing.extend(adjourned.map(|it| it.0));
+            held.retain(|it| named.contains(&it.0) || hearing.contains(&it.0));
+        }
         let (mut booked, lists) = items(conn, code, &held, is_live).await?;
         for row @ (id, item_id, _, case_id, status, ..) in &moved {
             for (at, _) in adjourned_at(row) {
@@ -170,7 +178,7 @@ async fn recent_decisions(
 ) -> Result<Vec<(CaseId, Moment, Document)>, StoreError> {
     let parts = match wanted {
         BusinessOf::Person(_) => vec![None],
-        BusinessOf::Cases(ids) => ids.chunks(CASES).map(Some).collect(),
+        BusinessOf::Records(ids, _) => ids.chunks(CASES).map(Some).collect(),
     };
     let mut all = Vec::new();
     for only in parts {

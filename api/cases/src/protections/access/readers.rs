@@ -68,7 +68,7 @@ async fn load(
         let mut claims = claims_on_cases(conn, council, &[id], today).await?;
         claims.retain(|it| it.holds_on(today) || it.sitting_id.is_some());
         let claims = still_heard(conn, council, claims, today).await?;
-        let in_chair = chairs(conn, council, &posts, BusinessOf::Cases(&[id]), now).await?;
+        let in_chair = chairs(conn, council, &posts, BusinessOf::Records(&[id], &[]), now).await?;
         let (gone, _) = not_at_work(conn, council, today).await?;
         Ok::<_, ServiceError>((claims, in_chair, gone, guard_of(conn, council, id, now).await?))
     });
