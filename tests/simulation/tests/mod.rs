@@ -118,6 +118,7 @@ fn a_seed_passes_under_the_law_alone() {
 }
 
 #[test]
+#[ignore = "takes long: run ./test --release"]
 fn a_seed_passes_in_bradford() {
     assert_seed_passes(&simulation("bradford"), 1);
 }
@@ -133,11 +134,13 @@ fn a_seed_passes_in_dudley() {
 }
 
 #[test]
+#[ignore = "takes long: run ./test --release"]
 fn a_seed_passes_in_east_riding() {
     assert_seed_passes(&simulation("east-riding"), 4);
 }
 
 #[test]
+#[ignore = "takes long: run ./test --release"]
 fn a_seed_passes_in_somerset() {
     assert_seed_passes(&simulation("somerset"), 5);
 }

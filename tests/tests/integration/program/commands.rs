@@ -30,6 +30,7 @@ fn text(bytes: &[u8]) -> String {
 }
 
 #[tokio::test]
+#[ignore = "takes long: run ./test --release"]
 async fn demo_creates_data_shows_the_drift_and_prints_how_to_use_it() {
     let home = tempfile::tempdir().expect("a folder");
     let mut command =

@@ -26,6 +26,7 @@ fn edited(council: &str, edits: &[(&str, &str)]) -> TempDir {
 }
 
 #[test]
+#[ignore = "takes long: run ./test --release"]
 fn a_new_quorum_refuses_a_decision() {
     let added = ("    stated_in:", "    quorum: [{ at_least: 4 }]\n    stated_in:");
     for (council, edit, request, outcome, members) in [
@@ -102,6 +103,7 @@ steps:
 }
 
 #[test]
+#[ignore = "takes long: run ./test --release"]
 fn check_names_the_place_of_a_paper_or_a_worked_case_that_needs_a_change() {
     let hears = "[permanent_fostering_match, special_guardianship_support, staying_put]";
     let with_paper = "[{ permanent_fostering_match: [carer_annual_review] }, special_guardianship_support, staying_put]";

@@ -182,6 +182,7 @@ fn the_examples_of_the_reference_act_without_a_warning() {
 
 /// Each clause of that file says what its warning must contain, or that it is fine.
 #[test]
+#[ignore = "takes long: run ./test --release"]
 fn a_trial_tells_clauses_that_cannot_act_from_those_for_rare_cases() {
     let checked = run(&docs(), "check ../tests/data/policies/tried.yaml --details").unwrap();
     let clauses: Vec<_> = checked
@@ -231,6 +232,7 @@ fn an_example_that_counts_a_hearing_from_before_its_span_fails() {
 }
 
 #[test]
+#[ignore = "takes long: run ./test --release"]
 fn the_included_rulebooks_get_no_warning() {
     let folder = tempdir().unwrap();
     fs::write(folder.path().join("story.yaml"), "title: A day\nsteps: [{ day: 2026-03-02 }]")

@@ -106,6 +106,7 @@ async fn its_people_decide_a_case_and_a_reset_undoes_everything() {
 }
 
 #[tokio::test]
+#[ignore = "takes long: run ./test --release"]
 async fn each_other_council_has_a_sitting_that_its_members_can_attend() {
     for council in ["derby", "dudley", "east-riding", "somerset"] {
         let home = folder();

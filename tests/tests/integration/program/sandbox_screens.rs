@@ -125,6 +125,7 @@ async fn the_large_council_has_rows_of_its_own_policy_and_a_sitting_today() {
 }
 
 #[tokio::test]
+#[ignore = "takes long: run ./test --release"]
 async fn so_has_the_council_of_the_tutorial() {
     let home = tempfile::tempdir().unwrap();
     // The tutorial's papers need approvals.

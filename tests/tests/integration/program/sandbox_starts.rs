@@ -14,6 +14,7 @@ fn fields(all: &[Value], name: &str) -> Vec<String> {
 }
 
 #[tokio::test]
+#[ignore = "takes long: run ./test --release"]
 async fn every_council_starts_with_a_decided_sitting_open_tasks_and_bookings() {
     for council in councils().iter().map(|it| it.code().to_string()) {
         let home = tempfile::tempdir().expect("a folder");

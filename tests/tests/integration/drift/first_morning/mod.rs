@@ -154,6 +154,7 @@ async fn first_morning(council: &str, overdue: &[&str]) {
 }
 
 #[tokio::test]
+#[ignore = "takes long: run ./test --release"]
 async fn in_bradford() {
     first_morning("bradford", &["adoption_match", "placement_with_parents"]).await;
 }
@@ -164,6 +165,7 @@ async fn in_derby() {
 }
 
 #[tokio::test]
+#[ignore = "takes long: run ./test --release"]
 async fn in_dudley() {
     first_morning("dudley", &[]).await;
 }
@@ -174,11 +176,13 @@ async fn in_east_riding() {
 }
 
 #[tokio::test]
+#[ignore = "takes long: run ./test --release"]
 async fn in_somerset() {
     first_morning("somerset", &["adoption_match"]).await;
 }
 
 #[tokio::test]
+#[ignore = "takes long: run ./test --release"]
 async fn with_the_rulebook_of_the_tutorial() {
     first_morning("anytown", &[]).await;
 }

@@ -200,6 +200,7 @@ async fn in_east_riding() {
 }
 
 #[tokio::test]
+#[ignore = "takes long: run ./test --release"]
 async fn in_somerset() {
     every_form_of("somerset").await;
 }

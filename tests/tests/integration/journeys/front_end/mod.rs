@@ -30,6 +30,7 @@ fn council_codes() -> Vec<&'static str> {
 }
 
 #[tokio::test]
+#[ignore = "takes long: run ./test --release"]
 async fn every_type_of_request_is_decided_with_every_outcome() {
     let (mut types, mut asked_for_recommendation) = (0, false);
     for council in council_codes() {

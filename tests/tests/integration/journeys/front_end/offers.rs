@@ -15,6 +15,7 @@ pub(super) const BEFORE: &str = "2026-03-02T09:30:00Z";
 const MATCH: &str = "permanent_fostering_match";
 
 #[tokio::test]
+#[ignore = "takes long: run ./test --release"]
 async fn offers_are_right_with_a_quorum_letters_and_minutes() {
     let users: Vec<&str> = USERS.iter().chain(&REVIEWERS).map(|it| it.0).collect();
     let seen = walk("derby", &users).await.seen;

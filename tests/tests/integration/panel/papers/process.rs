@@ -35,6 +35,7 @@ async fn growth<T>(server: &Process, work: impl Future<Output = T>) -> (T, u64) 
 }
 
 #[tokio::test]
+#[ignore = "takes long: run ./test --release"]
 async fn the_largest_file_is_streamed_and_restored_from_a_backup() {
     let (home, other) = (tempfile::tempdir().unwrap(), tempfile::tempdir().unwrap());
     let settings = [("PERMANENCE__CLOCK__FIXED", NOW)];

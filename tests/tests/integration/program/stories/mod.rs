@@ -37,14 +37,7 @@ fn assert_pass(books: &[Book], reports: &[Report]) {
 #[test]
 fn every_story_passes_on_sqlite_and_proves_what_the_officers_page_says() {
     let books = books();
-    // Each story has the usual variation and one of the others. `coverage --variations` runs them all.
-    let share = |story: &str, it: Variation| {
-        it == Variation::Moved
-            || it
-                == Variation::all()[1 + story.bytes().map(usize::from).sum::<usize>()
-                    % (Variation::all().len() - 1)]
-    };
-    let reports = stories::run_with_variations(&API, &books, false, &share).unwrap();
+    let reports = stories::run_with_variations(&API, &books, false, &|_, _| false).unwrap();
     assert_pass(&books, &reports);
     let mut untrue = Vec::new();
     for (book, report) in books.iter().zip(&reports) {
@@ -64,6 +57,18 @@ fn every_story_passes_on_sqlite_and_proves_what_the_officers_page_says() {
         }
     }
     assert!(untrue.is_empty(), "\n{}", untrue.join("\n"));
+}
+
+/// `coverage --variations` runs every variation of every story.
+#[test]
+#[ignore = "takes long: run ./test --release"]
+fn every_story_passes_in_the_usual_variation_and_one_other() {
+    let (books, all) = (books(), Variation::all());
+    let share = |story: &str, it: Variation| {
+        it == Variation::Moved
+            || it == all[1 + story.bytes().map(usize::from).sum::<usize>() % (all.len() - 1)]
+    };
+    assert_pass(&books, &stories::run_with_variations(&API, &books, false, &share).unwrap());
 }
 
 #[test]

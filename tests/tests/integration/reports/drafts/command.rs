@@ -76,6 +76,7 @@ fn two_files_are_compared_on_returns_without_a_service() {
 }
 
 #[tokio::test]
+#[ignore = "takes long: run ./test --release"]
 async fn the_active_rules_of_each_council_change_nothing() {
     let (app, folder) = (TestApp::on(TestDatabase::sqlite()).await, tempfile::tempdir().unwrap());
     invent_returns(folder.path());

@@ -142,6 +142,7 @@ async fn assert_intact(world: &World) {
 }
 
 #[tokio::test]
+#[ignore = "takes long: run ./test --release"]
 async fn every_free_text_can_be_removed() {
     let (world, _) = with_story(&TestDatabase::sqlite(), "derby").await;
     let case = &world.values["T.caseId"];
