@@ -3,6 +3,7 @@
 import contextlib
 import http.server
 import re
+import sys
 import threading
 from collections.abc import Iterator
 
@@ -70,6 +71,9 @@ class OperationSweep:
                 yield Measurement(name, caller, Cost(), problem=f"not prepared: {refusal}")
                 break
             measurement = self.measure(name, caller, request, records)
+            # A sweep takes long, so one that is stopped should leave what it has measured.
+            if not measurement.problem:
+                print(f"sweep: {name} as {caller}: {measurement.cost.total:.1f} ms", file=sys.stderr, flush=True)
             yield measurement
             has_succeeded |= not measurement.problem
             # A refused write has changed nothing, so its records serve the next caller.
