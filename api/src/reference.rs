@@ -122,14 +122,10 @@ const GROUPS: &[Group] = &[
     },
     Group {
         name: "Bookings",
-        about: "A child's place at a sitting.",
+        about: "A child's place at a sitting, with the papers and the legal advice for it.",
         operations: "getNextFreeSitting getBookingForm createBooking putExternalBooking listBookings getBooking
-            getExternalBooking setBookingCarers moveBooking deferBooking adjournBooking withdrawBooking",
-    },
-    Group {
-        name: "Papers",
-        about: "The papers and the legal advice for a booking.",
-        operations: "submitPaperwork putExternalPaper getExternalPaper uploadPaperFile downloadPaperFile withdrawPaper
+            getExternalBooking setBookingCarers moveBooking deferBooking adjournBooking withdrawBooking
+            submitPaperwork putExternalPaper getExternalPaper uploadPaperFile downloadPaperFile withdrawPaper
             overridePaperworkRemoval recordLegalAdvice listLegalAdvice",
     },
     Group {
@@ -172,14 +168,10 @@ const GROUPS: &[Group] = &[
     },
     Group {
         name: "Access and audit",
-        about: "Restricted cases, who has read them, and the audit log.",
+        about: "Restricted cases, the audit log, subject access requests, holds and redactions.",
         operations: "setCaseRestriction getCaseRestriction listRestrictedCases grantCaseAccess takeEmergencyAccess
-            listCaseAccess revokeCaseAccess getCaseHistory getCaseAsOf listCaseReaders listAuditEvents verifyAuditChain",
-    },
-    Group {
-        name: "Data protection",
-        about: "Subject access requests, holds and redactions.",
-        operations: "exportCase exportCasePage getExportChoices createHold listHolds releaseHold createRedaction
+            listCaseAccess revokeCaseAccess getCaseHistory getCaseAsOf listCaseReaders listAuditEvents verifyAuditChain
+            exportCase exportCasePage getExportChoices createHold listHolds releaseHold createRedaction
             listRedactions getRedaction decideRedaction",
     },
     Group {

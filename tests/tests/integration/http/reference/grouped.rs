@@ -12,6 +12,20 @@ use crate::support::{Spec, TestApp};
 const SHAPES: &str = include_str!("../../../../../api/http/src/openapi/shapes.json");
 const RECORDED: &str = include_str!("../../../../../openapi/responses.json");
 
+/// Generated clients have a class or a module for each tag.
+#[test]
+fn each_released_operation_keeps_its_tag() {
+    let (operations, mut kept) = (Spec::grouped().operations(), 0);
+    for line in include_str!("../../../../released/01c0ec76/groups.txt").lines() {
+        let (tag, ids) = line.split_once(": ").unwrap();
+        for operation in operations.iter().filter(|it| ids.split(' ').any(|id| id == it.id)) {
+            assert_eq!(operation.said["tags"], json!([tag]), "{}", operation.id);
+            kept += 1;
+        }
+    }
+    assert!(kept > 180, "{kept}");
+}
+
 #[tokio::test]
 async fn its_tags_are_the_groups_and_it_has_every_operation() {
     let app = TestApp::on(TestDatabase::sqlite()).await;

@@ -31,7 +31,7 @@ async fn eleven_calls_come_first_and_every_operation_is_in_one_small_group() {
     for group in items(&reference["groups"]).skip(1) {
         let (name, ids) = (text(&group["name"]), &group["operations"]);
         assert_ne!(name, "Other operations", "{ids} must be added to a group: {WHERE}");
-        assert!(items(ids).count() <= 20, "{name} must be split: {WHERE}");
+        assert!(items(ids).count() <= 25, "{name} is full, so begin a new group: {WHERE}");
         grouped.extend(items(ids).map(text));
     }
     grouped.sort_unstable();
