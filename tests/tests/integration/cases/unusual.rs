@@ -193,6 +193,15 @@ on_both_databases!(
         head.post(&path, asking(to("mel"))).created().await;
         day.app.user("derby", "mel", TeamManager, &["north"]).get(&case).ok().await;
 
+        let mistyped = head.post(&path, to("alx")).created().await;
+        assert_eq!(codes(&mistyped["findings"]), ["person_unknown"]);
+        let listed = head.get(&restriction).ok().await["access"].take();
+        for access in listed.as_array().unwrap() {
+            let expected: &[&str] =
+                if access["person"] == "alx" { &["person_unknown"] } else { &[] };
+            assert_eq!(codes(&access["findings"]), expected, "{}", access["person"]);
+        }
+
         let given = head.post(&path, to("alex")).created().await;
         assert_eq!(codes(&given["findings"]), ["access_in_doubt"]);
         let alex = day.app.user("derby", "alex", SocialWorker, &["south"]);

@@ -27,7 +27,7 @@ pub(super) struct ReadingRights {
     /// The people with lasting access to a restricted case.
     pub lasting: Vec<String>,
     pub all: Vec<ReadingRight>,
-    /// The ids in exclusions that no known user has.
+    /// The ids in grants and exclusions that no known user has.
     pub unknown: BTreeSet<String>,
 }
 
@@ -118,8 +118,7 @@ async fn unknown(
     caller: &Caller,
     guard: &Guard,
 ) -> Result<BTreeSet<String>, ServiceError> {
-    let excluded = guard.current().filter(|it| it.excluded);
-    let stored: Vec<String> = excluded.map(|it| it.person.clone()).unique().collect();
+    let stored: Vec<String> = guard.current().map(|it| it.person.clone()).unique().collect();
     let found = find_all(services, caller, stored.clone()).await?;
     // An earlier version stored a name as it was sent.
     let unknown = stored.into_iter().zip(found).filter(|(text, id)| id.as_ref() != Some(text));

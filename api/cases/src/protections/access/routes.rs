@@ -15,7 +15,7 @@ use uuid::Uuid;
 use super::readers::readers;
 use super::record::{AccessFilter, CaseAccess, LoanKind};
 use super::service::{Granted, NewAccess};
-use super::views::{CaseAccessView, CaseRestriction, RestrictedCase, shown};
+use super::views::{CaseAccessView, CaseRestriction, RestrictedCase, shown, unknown_person};
 use super::{emergency, service};
 use crate::if_unusual::IfUnusual;
 use crate::routes_path::CasePath;
@@ -198,6 +198,7 @@ async fn grant_case_access(
     let CaseAccessGrant { person, reason, until_at, excluded, loan, .. } = body.0;
     let (id, text) = (path.case_id.into(), owned_id(person));
     let found = find_all(who.services(), &caller, vec![text.clone()]).await?.pop().flatten();
+    let is_unknown = found.is_none();
     // A mistyped grant opens nothing, but a mistyped exclusion would leave the case open.
     let Some(person) = found.or((!excluded).then_some(text)) else {
         let message = "No user has this id, email address or name, or several have. Add the person to the staff with their user id, and then exclude them.";
@@ -205,7 +206,9 @@ async fn grant_case_access(
     };
     let new = NewAccess { person, reason, until_at, excluded };
     let answer = answer(&caller.council);
-    let warned = move |(access, warning): &Granted| answer(access, warning.as_ref());
+    let warned = move |(access, warning): &Granted| {
+        answer(access, is_unknown.then(|| unknown_person(access)).as_ref().or(warning.as_ref()))
+    };
     let (once, created) = once(&key, &caller, warned);
     let made =
         service::grant(who.services(), &caller, id, new, loan.map(Into::into), ask, once).await?;

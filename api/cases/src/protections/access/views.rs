@@ -2,7 +2,7 @@
 
 use chrono::{DateTime, NaiveDate, Utc};
 use permanence_api_macros::dto;
-use permanence_core::{Code, Effect, Finding};
+use permanence_core::Finding;
 use permanence_http::{ETag, Operations, Tagged};
 use permanence_service::rights::Right;
 use uuid::Uuid;
@@ -13,6 +13,7 @@ use super::service::Restriction;
 use crate::protections::causes;
 use crate::record::Case;
 use crate::users::PERSON_UNKNOWN;
+use crate::views_warnings::RecordWarning;
 
 /// A restricted case, for those who manage access.
 #[dto(from(case: &Case))]
@@ -87,8 +88,8 @@ pub struct CaseAccessView {
     /// What it allows, if it is a loan.
     #[value(access.loan.map(LoanKind::from))]
     pub loan: Option<LoanKind>,
-    /// In the response to `grantCaseAccess`, why it may not do what is meant.
-    /// In `getCaseRestriction`, the warning `person_unknown` on an exclusion that an earlier version accepted for an unknown user.
+    /// The warning `person_unknown` if no known user has this id; `listCaseAccess` does not check that.
+    /// Otherwise, in the response to `grantCaseAccess`, why it may not do what is meant.
     #[rule(items(0, 10))]
     #[value(Vec::new())]
     pub findings: Vec<Finding>,
@@ -157,9 +158,9 @@ pub struct CaseReader {
 pub(super) fn shown(restriction: &Restriction, readers: &ReadingRights) -> Tagged<CaseRestriction> {
     let case = &restriction.case;
     let view = |access: &CaseAccess| {
-        let is_unknown = access.excluded && readers.unknown.contains(&access.person);
+        let warning = readers.unknown.contains(&access.person).then(|| unknown_person(access));
         CaseAccessView {
-            findings: Vec::from_iter(is_unknown.then(excludes_no_one).flatten()),
+            findings: Vec::from_iter(warning.and_then(|it| it.finding())),
             ..access.into()
         }
     };
@@ -178,9 +179,19 @@ pub(super) fn shown(restriction: &Restriction, readers: &ReadingRights) -> Tagge
     Tagged::computed(view, case.version)
 }
 
-fn excludes_no_one() -> Option<Finding> {
-    let message = "No known user has this id, so the person may still see the case. Add them to the staff, and exclude them again.";
-    Some(Finding::new(Code::new(PERSON_UNKNOWN).ok()?, Effect::Flag, message))
+/// The warning on a grant or an exclusion for an id that no known user has.
+pub(super) fn unknown_person(access: &CaseAccess) -> RecordWarning {
+    let (message, next_step) = match access.excluded {
+        true => (
+            "No known user has this id, so the person may still see the case.",
+            "Add them to the staff, and exclude them again.",
+        ),
+        false => (
+            "No known user has this id, or several have this name. The access works only for someone who signs in with exactly this id.",
+            "If that is wrong, take the access back, and give it to their user id.",
+        ),
+    };
+    RecordWarning::new(PERSON_UNKNOWN, message, next_step)
 }
 
 fn operations(access: &CaseAccess) -> Operations {
