@@ -5,12 +5,15 @@ use std::collections::BTreeSet;
 
 use chrono::NaiveDate;
 use permanence_cases::care_events::kinds::CareEventKind;
-use permanence_cases::facts::child::{Child, child_load};
+use permanence_cases::facts::child::{Child, children_load};
+use permanence_cases::store::case_list_by_ids;
 use permanence_core::care::FactSource;
 use permanence_core::contract::fact;
 use permanence_core::rulebook::Policy;
+use permanence_service::access::is_in_scope;
 use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::{AnyId, CaseId};
+use permanence_store::of_cases::{CASES, distinct};
 use permanence_store::{ALL_ROWS, StoreError};
 
 use super::record::{Booking, BookingFilter, BookingStatus};
@@ -99,8 +102,12 @@ async fn siblings_among(
             together.extend(same.iter().filter(is_joint).map(|it| it.case_id));
         }
         let mut booked = Vec::new();
-        for id in listed.iter().map(|it| it.case_id).collect::<BTreeSet<_>>() {
-            booked.extend(child_load(conn, council, scope, id).await?.filter(|_| id != own));
+        let others = distinct(listed.iter().map(|it| it.case_id).filter(|id| *id != own));
+        for ids in others.chunks(CASES) {
+            let mut cases = case_list_by_ids(conn, council, ids).await?;
+            cases.retain(|case| is_in_scope(scope, case));
+            cases.sort_by_key(|case| case.id);
+            booked.extend(children_load(conn, council, cases).await?);
         }
         Ok::<_, StoreError>((booked, together))
     });

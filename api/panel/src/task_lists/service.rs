@@ -27,8 +27,9 @@ use crate::tasks::stand_ins::{
 };
 use crate::tasks::store::{TaskPage, task_list, task_list_of_kinds, task_list_within};
 
-/// Number of tasks read at a time, at least.
-const MIN_READ: u16 = 200;
+/// The least and the most tasks that are read at a time, unless a page is larger.
+const MIN_READ: u16 = 50;
+const MAX_READ: u16 = 1_000;
 
 #[derive(Debug, Clone, PartialEq)]
 pub struct ListedTask {
@@ -132,7 +133,7 @@ pub(super) async fn about_access(
     let filter = TaskFilter { code, today: context.services.today(), ..TaskFilter::default() };
     let (selection, mut after) = (Selection::new(Some(managed), &[], filter), None);
     loop {
-        let (tasks, next) = selected(context, None, &selection, after, MIN_READ).await?;
+        let (tasks, next) = selected(context, None, &selection, after, MAX_READ).await?;
         if let Some(task) = tasks.into_iter().find(|it| it.follow_up.id == id) {
             return Ok(task);
         }
@@ -148,9 +149,11 @@ async fn selected(
     limit: u16,
 ) -> Result<(Vec<ListedTask>, Option<TaskCursor>), ServiceError> {
     let mut tasks: Vec<ListedTask> = Vec::new();
+    let mut size = limit.max(MIN_READ);
     loop {
-        let (mut found, next) =
-            next_batch(context, selection.clone(), after, limit.max(MIN_READ)).await?;
+        // A batch can lose tasks to the filters, so each is twice the size of the one before.
+        size = size.saturating_mul(2).min(MAX_READ).max(limit);
+        let (mut found, next) = next_batch(context, selection.clone(), after, size).await?;
         found.retain(|it| selection.narrowing.admits(it, &context.caller.scope.hidden));
         if let Some(owner) = &mut owner {
             owner

@@ -36,11 +36,13 @@ impl Owner<'_> {
                 named.extend(Chair::in_file(self.policy, file, Some(sitting.id), item).named);
             }
         }
+        let mut named = distinct(named);
+        named.retain(|it| self.accounts.asked.insert(it.clone()));
         let (cases, now) = (file.case_ids().to_vec(), context.services.now());
         let posts = context.services.chair_posts(&context.caller.council);
         let read = context.work().list(async move |conn, caller| {
             let (mut chairs, mut heads) = (BTreeSet::new(), BTreeSet::new());
-            for person in distinct(named) {
+            for person in named {
                 let roles = roles_used(conn, &caller.council, &person).await?;
                 heads.extend(roles.contains(&Role::HeadOfService).then(|| person.clone()));
                 if roles.iter().any(|it| !reach(*it, Right::PanelDecide).is_none()) {
@@ -51,7 +53,10 @@ impl Owner<'_> {
             let chaired = business(conn, &caller.council, &posts, wanted, now).await?;
             Ok::<_, StoreError>((chairs, heads, chaired))
         });
-        (self.accounts.chairs, self.accounts.heads, self.accounts.business) = read.await?;
+        let (chairs, heads, chaired) = read.await?;
+        self.accounts.chairs.extend(chairs);
+        self.accounts.heads.extend(heads);
+        self.accounts.business = chaired;
         Ok(())
     }
 

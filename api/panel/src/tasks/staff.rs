@@ -19,6 +19,8 @@ use crate::posts::holders::Candidate;
 /// What the audit log shows about users. It is read only for a caller whose tasks can depend on it.
 #[derive(Debug, Default)]
 pub(crate) struct Accounts {
+    /// The people whose roles have been read for `chairs` and `heads`.
+    pub(super) asked: BTreeSet<String>,
     /// The people in the chair of a sitting who have worked in a role that can do a chair's tasks.
     pub(super) chairs: BTreeSet<String>,
     /// The chairs who are a head of service, and so see every case.
