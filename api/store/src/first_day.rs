@@ -1,7 +1,8 @@
 //! Stores a council's *first day*: the day of its first import of children. For a child who is known only from imported files,
 //! checks begin on that day.
 //!
-//! Table `first_days`. If a database had imported children before this table existed, its first day is that of the migration.
+//! Table `first_days`. If a database had imported children before this table existed, its first day is that of its first case if
+//! it had a booking, and otherwise that of the migration.
 
 use chrono::NaiveDate;
 use diesel::{ExpressionMethods as _, OptionalExtension as _, QueryDsl as _};

@@ -1,4 +1,4 @@
--- The day of each council's first import of children. It has no import if it is the day of this migration.
+-- The day of each council's first import of children. It has no import if this migration has set it.
 CREATE TABLE first_days (
   council text NOT NULL,
   began_on date NOT NULL,
@@ -6,8 +6,13 @@ CREATE TABLE first_days (
   PRIMARY KEY (council)
 );
 
+-- If staff have booked a child, they already record their steps here. A later day would end open tasks and take children off the list.
 INSERT INTO first_days (council, began_on)
-SELECT council, (now() AT TIME ZONE 'UTC')::date FROM (
+SELECT council, CASE
+  WHEN EXISTS (SELECT 1 FROM bookings WHERE bookings.council = importing.council)
+  THEN (SELECT (min(created_at) AT TIME ZONE 'UTC')::date FROM cases WHERE cases.council = importing.council)
+  ELSE (now() AT TIME ZONE 'UTC')::date
+END FROM (
   SELECT council FROM care_events WHERE source IN ('ssda903', 'ssd', 'csc_api', 'annex_a') AND withdrawn_on IS NULL
   UNION SELECT council FROM source_facts WHERE facts <> '[]'
 ) AS importing;

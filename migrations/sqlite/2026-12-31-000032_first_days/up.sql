@@ -1,4 +1,4 @@
--- The day of each council's first import of children. It has no import if it is the day of this migration.
+-- The day of each council's first import of children. It has no import if this migration has set it.
 CREATE TABLE first_days (
   council TEXT NOT NULL,
   began_on TEXT NOT NULL,
@@ -6,8 +6,13 @@ CREATE TABLE first_days (
   PRIMARY KEY (council)
 ) STRICT, WITHOUT ROWID;
 
+-- If staff have booked a child, they already record their steps here. A later day would end open tasks and take children off the list.
 INSERT INTO first_days (council, began_on)
-SELECT council, date('now') FROM (
+SELECT council, CASE
+  WHEN EXISTS (SELECT 1 FROM bookings WHERE bookings.council = importing.council)
+  THEN (SELECT date(min(created_at) / 1000000, 'unixepoch') FROM cases WHERE cases.council = importing.council)
+  ELSE date('now')
+END FROM (
   SELECT council FROM care_events WHERE source IN ('ssda903', 'ssd', 'csc_api', 'annex_a') AND withdrawn_on IS NULL
   UNION SELECT council FROM source_facts WHERE facts <> '[]'
 ) AS importing;

@@ -245,7 +245,11 @@ fn remove_corrections(found: &mut Vec<String>, release: &Release) {
 
 async fn opens_whole(database: TestDatabase, release: &Release, kind: &str) {
     let app = upgraded(database.clone(), release, kind).await;
-    // The migration stores the real day, which is long after this server's clock. `releases_pilot.rs` checks that day.
+    // Staff had booked children, so the first day is not that of the upgrade. `releases_pilot.rs` has a database without bookings.
+    let days = "SELECT CAST(began_on AS TEXT) AS line FROM first_days WHERE council = 'derby'";
+    let days = database.lines(days).await;
+    assert!(matches!(&days[..], [day] if day.as_str() <= &release.time[..10]), "{days:?}");
+    // The responses were recorded without a first day.
     database.run("DELETE FROM first_days").await;
     let token = reader(&app, release);
     let get = async |path: &str| read(&app, &token, path).await;

@@ -175,7 +175,8 @@ async fn the_table_of_missing_facts_dates_a_plan() {
 
 #[tokio::test]
 #[expect(clippy::disallowed_methods, reason = "a migration reads the database's own clock")]
-async fn the_day_of_the_upgrade_is_the_first_day_of_a_council_with_imported_children() {
+async fn the_day_of_the_upgrade_is_the_first_day_of_a_council_with_imported_children_and_no_booking()
+ {
     let before = chrono::Utc::now().date_naive();
     let days =
         upgraded().await.lines("SELECT council || ' ' || began_on AS line FROM first_days").await;
