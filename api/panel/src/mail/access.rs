@@ -13,6 +13,7 @@ use permanence_store::{CaseScope, Conn, StoreError};
 use super::news::{DueTask, FRESH, News, Topic};
 use super::recipients::{Recipient, RoleContext};
 use super::state::MailState;
+use crate::tasks::for_post::any_manages_access;
 use crate::tasks::instruction::instruction;
 use crate::tasks::record::{FollowUpKind, OVERSEE_CHILD, Task, TaskFilter};
 use crate::tasks::store::{TaskPage, task_list};
@@ -39,12 +40,18 @@ pub(super) fn news<'a>(state: &'a MailState<'_>, task: &Task) -> Vec<News<'a>> {
         guard.is_some_and(|it| it.current().any(|it| it.excluded && it.person == person.key))
     };
     let place = RoleContext { case: None, day: None, booking: None };
-    let heads = state.in_role(Role::HeadOfService.as_str(), place).into_iter();
+    let mut heads = state.in_role(Role::HeadOfService.as_str(), place);
+    heads.retain(|it| !is_excluded(it));
+    // A policy can give the head's post to a chair, who cannot give access. They are told only if no one is known who can.
+    let can_give = |person: &&Recipient| {
+        let roles = state.file.person(&person.key).into_iter().flat_map(|it| &it.roles);
+        any_manages_access(roles.map(Code::as_str))
+    };
+    if heads.iter().any(can_give) {
+        heads.retain(can_give);
+    }
     let topic =
         Topic::Overdue(DueTask { due_on: task.due_on, name: instruction(state.policy, task) });
     let about = format!("access:{}", task.id);
-    heads
-        .filter(|it| !is_excluded(it))
-        .map(|to| News::new(to, &about, topic.clone(), None))
-        .collect()
+    heads.into_iter().map(|to| News::new(to, &about, topic.clone(), None)).collect()
 }

@@ -10,7 +10,7 @@ use permanence_core::Code;
 use permanence_core::contract::code::task::SEAL_CASE;
 use permanence_core::contract::signatures;
 use permanence_service::access::claims::is_only_named;
-use permanence_service::rights::{Right, Role};
+use permanence_service::rights::{Right, Role, reach};
 use permanence_service::{CouncilContext, ServiceError};
 
 use super::completion::Completion;
@@ -52,6 +52,11 @@ pub(super) fn right_to_change(task: &Task) -> Right {
         true => Right::AccessManage,
         false => Right::ActionsWrite,
     }
+}
+
+/// Whether one of these roles or posts has the permission to manage access.
+pub(crate) fn any_manages_access<'a>(roles: impl Iterator<Item = &'a str>) -> bool {
+    roles.filter_map(Role::parse).any(|it| !reach(it, Right::AccessManage).is_none())
 }
 
 /// Checks that the caller may change a task, and returns its case.

@@ -19,7 +19,7 @@ use permanence_service::{CouncilContext, ServiceError};
 use permanence_store::ids::SittingId;
 use permanence_store::of_cases::distinct;
 
-use super::for_post::right_to_change;
+use super::for_post::{any_manages_access, right_to_change};
 use super::minutes_steps::MinutesStep;
 use super::of_council::{PostHolder, is_of_council};
 use super::own::is_own;
@@ -109,9 +109,12 @@ impl<'a> Owner<'a> {
         Ok(Self::for_tasks(context, &[task]).await?.has(task, case))
     }
 
-    /// Whether a task is on the caller's own list.
+    /// Whether a task is on the caller's own list. A post does not give them a task about access unless they manage access.
     pub(crate) fn has(&self, task: &Task, case: Option<&Case>) -> bool {
-        self.list().has(task, case)
+        let lacks_right = task.assignee_id.is_none()
+            && right_to_change(task) == Right::AccessManage
+            && !any_manages_access(self.me.roles.iter().map(String::as_str));
+        !lacks_right && self.list().has(task, case)
     }
 
     pub(crate) fn as_holder(&self, context: &CouncilContext) -> Result<PostHolder, ServiceError> {

@@ -11,6 +11,8 @@ async fn the_head_of_service_is_reminded_once_that_a_booked_child_is_hidden_from
     for head in ["head", "aunt"] {
         office.person(head, "head_of_service", "north").await;
     }
+    // The policy gives this member the head's post, but they cannot give access.
+    office.member("kit", "head_of_service_specialist_services").await;
     let case = office.child(ALEX, "CH-1", "2025-06-02").await;
     let exclusion = json!({ "person": "aunt", "excluded": true, "reason": "A relative." });
     office.call(HEAD, &format!("POST /cases/{case}/access"), exclusion).await;

@@ -199,6 +199,21 @@ on_both_databases!(
         assert_eq!(council.case("3").await["status"], "open");
     }
 
+    async fn a_chair_in_the_post_of_the_head_does_not_get_the_task(database: &TestDatabase) {
+        let Council(app) = Council::empty(database, &[]).await;
+        let files = children(6).restricting(BY_LEGACY_ID, &["5555"]).files(2);
+        let body = json!({ "kind": "ssd", "files": files });
+        app.client("derby", Role::IntegrationClient).import(&body).await;
+        let term = json!({
+            "role": "head_of_service_specialist_services", "personRef": "rowan", "name": "Rowan Ashdown", "fromOn": "2020-01-01",
+        });
+        app.client("derby", Role::PanelAdministrator).post("/members", term).created().await;
+
+        let path = "/tasks?mine=true&code=check_waiting_cases";
+        assert_eq!(app.client("derby", HEAD).all(path).await.len(), 1);
+        assert!(app.user("derby", "rowan", Role::PanelChair, &[]).all(path).await.is_empty());
+    }
+
     async fn each_import_that_restricts_open_cases_raises_one_task(database: &TestDatabase) {
         let council = Council::with_a_list(database).await;
         let own = async || council.list("/tasks?mine=true&code=check_imported_restrictions&").await;
