@@ -98,13 +98,16 @@ pub(super) fn reword(then: &mut Value) {
         ),
         (
             "No person or user is known by this id, or several have this name. It applies only to a token with exactly this subject. If that is wrong, revoke it and give the user id.",
-            "No known user has this id, so the person may still see the case. Add them to the staff, and exclude them again.",
+            "No known user has this id, so the person may still see the case.",
         ),
     ];
     let text = REWORDED.iter().fold(then.to_string(), |text, (old, new)| text.replace(old, new));
     *then = serde_json::from_str(&text).unwrap();
     for grant in then.get_mut("access").and_then(Value::as_array_mut).into_iter().flatten() {
-        grant["findings"] = json!([]);
+        // The warning on a grant has other words than that on an exclusion.
+        for finding in grant["findings"].as_array_mut().into_iter().flatten() {
+            finding.as_object_mut().unwrap().remove("message");
+        }
     }
 }
 

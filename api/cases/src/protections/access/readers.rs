@@ -12,6 +12,7 @@ use permanence_service::access::record::CaseAccess;
 use permanence_service::access::store_chairs::{BusinessOf, chairs};
 use permanence_service::access::store_claims::{claims_on_cases, still_heard};
 use permanence_service::access::store_readers::not_at_work;
+use permanence_service::case_people;
 use permanence_service::fact_sheet::local_day;
 use permanence_service::rights::{Right, Role, reach};
 use permanence_service::{Caller, ServiceError, Services};
@@ -51,7 +52,7 @@ pub(super) async fn readers(
 ) -> Result<ReadingRights, ServiceError> {
     let (all, guard) = load(services, caller, case).await?;
     let lasting = guard.readers().into_iter().filter(|_| case.restricted).cloned().collect();
-    let unknown = unknown(services, caller, &guard).await?;
+    let unknown = unknown(services, caller, case, &guard).await?;
     Ok(ReadingRights { lasting, all, unknown })
 }
 
@@ -116,9 +117,13 @@ async fn of_grants(
 async fn unknown(
     services: &Services,
     caller: &Caller,
+    case: &Case,
     guard: &Guard,
 ) -> Result<BTreeSet<String>, ServiceError> {
-    let stored: Vec<String> = guard.current().map(|it| it.person.clone()).unique().collect();
+    let people = case_people::of(case);
+    let is_named = |person: &String| people.iter().any(|it| it.staff() == Some(person));
+    let to_check = guard.current().filter(|it| it.excluded || !is_named(&it.person));
+    let stored: Vec<String> = to_check.map(|it| it.person.clone()).unique().collect();
     let found = find_all(services, caller, stored.clone()).await?;
     // An earlier version stored a name as it was sent.
     let unknown = stored.into_iter().zip(found).filter(|(text, id)| id.as_ref() != Some(text));

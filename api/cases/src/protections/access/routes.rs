@@ -207,7 +207,8 @@ async fn grant_case_access(
     let new = NewAccess { person, reason, until_at, excluded };
     let answer = answer(&caller.council);
     let warned = move |(access, warning): &Granted| {
-        answer(access, is_unknown.then(|| unknown_person(access)).as_ref().or(warning.as_ref()))
+        let unknown = (is_unknown && warning.is_some()).then(|| unknown_person(access));
+        answer(access, unknown.as_ref().or(warning.as_ref()))
     };
     let (once, created) = once(&key, &caller, warned);
     let made =
