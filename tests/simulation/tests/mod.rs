@@ -129,6 +129,7 @@ fn a_seed_passes_in_derby() {
 }
 
 #[test]
+#[ignore = "takes long: run ./test --release"]
 fn a_seed_passes_in_dudley() {
     assert_seed_passes(&simulation("dudley"), 3);
 }
@@ -155,7 +156,7 @@ fn undos_and_removals_pass_on_sqlite() {
 }
 
 #[test]
-#[ignore = "needs PostgreSQL: run ./test --all"]
+#[ignore = "needs PostgreSQL: run ./test --release"]
 fn a_seed_and_the_undos_and_removals_pass_on_postgres() {
     let simulation = Simulation { on_postgres: true, ..simulation("bradford") };
     assert_seed_passes(&simulation, 7);

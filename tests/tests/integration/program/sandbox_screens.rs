@@ -117,6 +117,7 @@ async fn look_at(arguments: &[&str]) -> BTreeSet<String> {
 }
 
 #[tokio::test]
+#[ignore = "takes long: run ./test --release"]
 async fn the_large_council_has_rows_of_its_own_policy_and_a_sitting_today() {
     let clauses = look_at(&["--council", "derby"]).await;
     for prefix in ["ENG-", "DER-"] {

@@ -88,7 +88,7 @@ pub(super) fn without_seal(path: &str, then: &mut Value, now: &mut Value, case: 
     }
 }
 
-/// Gives a response of 1.4.0 today's words. A grant for an unknown person no longer has a warning.
+/// Gives a response of 1.4.0 today's words.
 pub(super) fn reword(then: &mut Value) {
     const REWORDED: [(&str, &str); 3] = [
         (" Or set the day from which the council's own steps are tracked.", ""),
