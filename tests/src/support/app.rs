@@ -3,7 +3,7 @@
 use std::collections::{HashMap, HashSet};
 use std::net::TcpListener;
 use std::sync::{Arc, Mutex};
-use std::time::{SystemTime, UNIX_EPOCH};
+use std::time::{Duration, SystemTime, UNIX_EPOCH};
 
 use actix_web::dev::{Server, ServerHandle};
 use actix_web::rt::System;
@@ -125,6 +125,8 @@ impl TestApp {
         // Reading the system's certificates would take longer than many a test.
         let client = reqwest::Client::builder()
             .tls_certs_only([])
+            // On a busy machine, the server could close an idle connection just as a request is sent on it.
+            .pool_idle_timeout(Duration::from_secs(1))
             .redirect(reqwest::redirect::Policy::none())
             .build()
             .expect("a client");
